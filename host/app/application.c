@@ -185,8 +185,7 @@ static enum status read_installation(struct application *app, struct diag *diag)
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
-        status = state_table_open(&state, app->db, app->catalog,
-                                  &app->settings->names, diag);
+        status = state_table_open(&state, app->db, &app->settings->names, diag);
     if (status == STATUS_OK)
         status = installation_read(&app->installation, &state, diag);
     db_rollback(app->db);
@@ -225,6 +224,7 @@ enum status application_attach(struct application *app, struct db *db,
     app->db = db;
     status = catalog_open(db_dialect(app->db), settings->names.fill,
                           &app->catalog, diag);
+    db_use_catalog(app->db, app->catalog);
     if (status == STATUS_OK)
         status = saga_table_catalogs(app->catalog, db_dialect(app->db),
                                      &settings->names, diag);
@@ -234,11 +234,10 @@ enum status application_attach(struct application *app, struct db *db,
         return status;
     db_check_reopened(app->db, check_again, app);
     status = event_store_open(db_dialect(app->db), &settings->names,
-                              app->catalog, settings->partitions, &app->store,
-                              diag);
+                              settings->partitions, &app->store, diag);
     if (status != STATUS_OK)
         return status;
-    status = capture_open(db_dialect(app->db), &settings->names, app->catalog,
+    status = capture_open(db_dialect(app->db), &settings->names,
                           settings->partitions, &app->capture, diag);
     if (status != STATUS_OK)
         return status;
@@ -246,15 +245,13 @@ enum status application_attach(struct application *app, struct db *db,
     app->topics.list[app->topics.count++] = capture_topic(app->capture);
     app->outbox = (struct outbox){
         .db = app->db,
-        .catalog = app->catalog,
         .names = &settings->names,
         .ids = &app->ids,
         .hlc = settings->outbox_relay ? &app->hlc : NULL,
         .log = &app->log,
     };
     app->topics.read_models = read_model_topics_new(
-        db_dialect(app->db), &settings->names, app->catalog,
-        settings->partitions);
+        db_dialect(app->db), &settings->names, settings->partitions);
     table_sources_open(app);
     if (tagging_is_used(app->script))
         event_tags_expect(app->store);

@@ -6,8 +6,7 @@
 struct archived_streams archived_reads_of(const struct application *app,
                                           struct arena *arena)
 {
-    return (struct archived_streams){
-        .db = app->db, .catalog = app->catalog, .arena = arena};
+    return (struct archived_streams){.db = app->db, .arena = arena};
 }
 
 enum status archived_reads_find(const struct application *app,
@@ -62,7 +61,6 @@ enum status archived_reads_judge(const struct application *app,
     if (declaration_of_store(d) == NULL)
         return STATUS_OK;
     r->db = app->db;
-    r->catalog = app->catalog;
     r->names = &app->settings->names;
     r->projection = d->name;
     r->fingerprint = &d->fingerprint;
@@ -120,12 +118,8 @@ void archived_reads_distrust_tags(struct application *app)
     if (status == STATUS_OK)
         status = archived_streams_read(&archived, &diag);
     if (status == STATUS_OK && archived.ntypes > 0)
-        status = db_execute(
-            app->db, catalog_sql(app->catalog, SQL_ARCHIVE_TYPES_DISTRUST),
-            NULL, 0, NULL, &diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, &diag);
-    db_rollback(app->db);
+        status = db_execute(app->db, SQL(ARCHIVE_TYPES_DISTRUST), NULL, &diag);
+    status = db_end(app->db, status, &diag);
     if (status != STATUS_OK)
         log_write(&app->log, LOG_WARN, NULL,
                   "%s; an erasure still relies on the index for archived "

@@ -9,16 +9,20 @@ static enum status open_server(const void *arg, bool create, struct db **db,
                                struct diag *diag)
 {
     const struct application *app = arg;
+    const enum status status = application_connect_second(app->settings, db,
+                                                          diag);
 
     (void)create;
-    return application_connect_second(app->settings, db, diag);
+    if (status == STATUS_OK)
+        db_use_catalog(*db, app->catalog);
+    return status;
 }
 
 static enum status open_file(const void *arg, bool create, struct db **db,
                              struct diag *diag)
 {
-    const struct settings *settings = ((const struct application *)arg)
-                                          ->settings;
+    const struct application *app = arg;
+    const struct settings *settings = app->settings;
     struct buffer url = BUFFER_EMPTY, script = BUFFER_EMPTY;
     enum status status;
 
@@ -34,8 +38,10 @@ static enum status open_file(const void *arg, bool create, struct db **db,
                                                 .create = create},
                            db, diag)
                  : STATUS_OK;
-    if (status == STATUS_OK && *db != NULL)
+    if (status == STATUS_OK && *db != NULL) {
+        db_use_catalog(*db, app->catalog);
         status = db_script(*db, buffer_text(&script), DB_HOST, diag);
+    }
     if (status != STATUS_OK) {
         db_close(*db);
         *db = NULL;

@@ -20,7 +20,6 @@ struct consumer_env declared_consumer_env(const struct application *app)
 {
     return (struct consumer_env){
         .db = app->db,
-        .catalog = app->catalog,
         .names = &app->settings->names,
         .topics = app->topics,
         .ids = (struct uuid_source *)&app->ids,
@@ -43,7 +42,6 @@ struct aggregates_options declared_consumer_aggregates(struct application *app)
         .types = script_event_types(app->script),
         .dialect = db_dialect(app->db),
         .names = &app->settings->names,
-        .catalog = app->catalog,
         .store = app->store,
         .ids = &app->ids,
         .clock = &app->clock,
@@ -115,7 +113,6 @@ declared_consumer_projection(struct application *app,
         .declaration = declaration,
         .handler = script_handler(app->script),
         .names = &app->settings->names,
-        .catalog = app->catalog,
         .ids = &app->ids,
         .clock = &app->clock,
         .db = app->db,
@@ -168,7 +165,6 @@ static struct applier make_applier(struct declared_consumer *declared,
             .declaration = declaration,
             .handler = handler,
             .names = &settings->names,
-            .catalog = app->catalog,
             .ids = &app->ids,
             .clock = &app->clock,
             .db = app->db,
@@ -183,8 +179,7 @@ static struct applier make_applier(struct declared_consumer *declared,
     declared->sql_projection = sql_projection_new(declaration, handler, app->db,
                                                   NULL);
     if (declaration->suffix != NULL)
-        (void)sql_projection_isolate(declared->sql_projection, app->db,
-                                     app->catalog);
+        (void)sql_projection_isolate(declared->sql_projection, app->db);
     return sql_projection_applier(declared->sql_projection);
 }
 
@@ -244,12 +239,11 @@ enum status declared_consumer_load_name(struct declared_consumer *declared,
     if (declaration_is_projection(declared->declaration))
         return STATUS_OK;
     name->keyed = declared->declaration->own_key;
-    status = delivery_name_load(c->env->db, c->env->catalog, &c->name,
-                                c->row.id, &name->text, diag);
+    status = delivery_name_load(c->env->db, &c->name, c->row.id, &name->text,
+                                diag);
     if (status != STATUS_OK || declared->route != NULL)
         return status;
-    status = state_table_open(&state, c->env->db, c->env->catalog,
-                              c->env->names, diag);
+    status = state_table_open(&state, c->env->db, c->env->names, diag);
     if (status == STATUS_OK)
         status = delivery_name_load_generation(&state, c->name.type, &c->row,
                                                name, diag);

@@ -138,7 +138,6 @@ enum status declared_table_change(struct application *app,
     enum status status;
 
     change->db = app->db;
-    change->catalog = app->catalog;
     change->table = &table;
     status = query_table_change(change, diag);
     change->table = NULL;
@@ -152,9 +151,7 @@ enum status declared_table_check_columns(struct application *app,
 {
     const struct query_table table = table_of(declaration);
     enum status status = query_table_change_check_columns(
-        &(struct query_table_change){
-            .db = app->db, .catalog = app->catalog, .table = &table},
-        diag);
+        &(struct query_table_change){.db = app->db, .table = &table}, diag);
 
     mem_free((void *)table.fields);
     return status;
@@ -180,7 +177,7 @@ enum status declared_table_read_change(struct application *app,
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     db_rollback(app->db);
     *change = fingerprint_compare(registry_fingerprint(&row),
                                   &declaration->fingerprint);

@@ -127,7 +127,7 @@ enum status figures_add(struct application *app, const struct figure_set *set,
     struct buffer row = BUFFER_EMPTY;
     struct figures list = {.count = 0};
     struct state_table state;
-    enum status status = state_table_open(&state, app->db, app->catalog,
+    enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
     if (status != STATUS_OK || !state.writable)
@@ -148,9 +148,7 @@ enum status figures_add(struct application *app, const struct figure_set *set,
     format(&list, &row);
     if (status == STATUS_OK)
         status = state_table_put(&state, KIND, set->name, "", row.data, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
+    status = db_end(app->db, status, diag);
     buffer_free(&row);
     arena_free(&arena);
     return status;

@@ -47,9 +47,9 @@ static enum status has_worked(const struct reading *r,
          i++)
         if (TRACES[i].kind == kind &&
             optional_tables_can_read(r->app, TRACES[i].table))
-            status = db_query_int64(
-                r->app->db, catalog_sql(r->app->catalog, TRACES[i].statement),
-                &param, 1, &one, found, diag);
+            status = db_query_int64(r->app->db,
+                                    DB_BIND(TRACES[i].statement, param), &one,
+                                    found, diag);
     return status;
 }
 
@@ -114,8 +114,7 @@ enum status first_names_read(struct application *app, struct script *script,
 
     if (count == 0)
         return STATUS_OK;
-    status = state_table_open(&state, app->db, app->catalog,
-                              &app->settings->names, diag);
+    status = state_table_open(&state, app->db, &app->settings->names, diag);
     if (status == STATUS_OK)
         status = state_table_list(&state, STATE_KIND, NULL, &r.arena,
                                   &r.records, &r.count, diag);

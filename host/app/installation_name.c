@@ -30,8 +30,8 @@ static enum status begin_in_topics(struct application *app,
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
     bool has_run = false;
-    enum status status = registry_states(app->db, app->catalog, note_consumer,
-                                         &has_run, diag);
+    enum status status = registry_states(app->db, note_consumer, &has_run,
+                                         diag);
 
     for (const struct declaration *d = list; has_run && d < list + count; d++)
         for (size_t i = 0; status == STATUS_OK && i < d->nsources &&
@@ -39,8 +39,8 @@ static enum status begin_in_topics(struct application *app,
              i++) {
             struct high_water_mark mark;
 
-            status = topic_mark_read(&app->topics, app->db, app->catalog,
-                                     d->sources[i], &mark, diag);
+            status = topic_mark_read(&app->topics, app->db, d->sources[i],
+                                     &mark, diag);
             if (status == STATUS_OK)
                 status = installation_begin_name(&app->installation, state,
                                                  app->settings->installation,
@@ -83,8 +83,8 @@ static enum status begin_causes(struct application *app,
                                 struct diag *diag)
 {
     bool has_run = false;
-    enum status status = registry_states(app->db, app->catalog, note_consumer,
-                                         &has_run, diag);
+    enum status status = registry_states(app->db, note_consumer, &has_run,
+                                         diag);
 
     return status == STATUS_OK
                ? installation_begin_name(
@@ -103,8 +103,7 @@ enum status installation_name_apply(struct application *app, struct diag *diag)
     if (!is_stored(app))
         status = optional_tables_require(app, TABLE_BIT(TABLE_STATE), diag);
     if (status == STATUS_OK)
-        status = state_table_open(&state, app->db, app->catalog,
-                                  &app->settings->names, diag);
+        status = state_table_open(&state, app->db, &app->settings->names, diag);
     if (status == STATUS_OK && is_stored(app) && !state.writable)
         return STATUS_OK;
     /* Hosts that start together must agree on where the name begins. */
@@ -116,9 +115,7 @@ enum status installation_name_apply(struct application *app, struct diag *diag)
         status = store(app, &state, diag);
     if (status == STATUS_OK && lacks_causes(app))
         status = begin_causes(app, &state, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
+    status = db_end(app->db, status, diag);
     return status == STATUS_OK
                ? installation_read(&app->installation, &state, diag)
                : status;

@@ -33,8 +33,7 @@ static enum status revive_requests(struct application *app, struct diag *diag)
 {
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
-    const struct operate_env env = {
-        .db = app->db, .catalog = app->catalog, .clock = &app->clock};
+    const struct operate_env env = {.db = app->db, .clock = &app->clock};
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
@@ -48,7 +47,7 @@ static enum status review(struct application *app, bool revives,
 {
     struct state_table state;
     bool older = false;
-    enum status status = state_table_open(&state, app->db, app->catalog,
+    enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
     if (status == STATUS_OK)
@@ -131,9 +130,8 @@ enum status rollout_check_queue(struct application *app,
     if (!check->queued)
         return rollout_step(app, true, diag);
     for (size_t i = 0; status == STATUS_OK && i < 2; i++)
-        status = db_queue_query(app->db,
-                                catalog_sql(app->catalog, SQL_STATE_OF_KIND),
-                                &kinds[i], 1, takes[i], check, -1, diag);
+        status = db_queue_query(app->db, SQL(STATE_OF_KIND, kinds[i]), takes[i],
+                                check, -1, diag);
     return status;
 }
 
@@ -156,7 +154,7 @@ enum status rollout_require_end(struct application *app, const char *what,
 {
     struct state_table state;
     bool older = false;
-    enum status status = state_table_open(&state, app->db, app->catalog,
+    enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
     if (status == STATUS_OK)

@@ -30,8 +30,7 @@ int64_t running_hosts_timeout(const struct application *app)
 static enum status open_state(struct application *app,
                               struct state_table *state, struct diag *diag)
 {
-    return state_table_open(state, app->db, app->catalog, &app->settings->names,
-                            diag);
+    return state_table_open(state, app->db, &app->settings->names, diag);
 }
 
 enum status running_hosts_record(struct application *app,
@@ -80,9 +79,8 @@ static enum status find_older(struct application *app,
                                                running_hosts_timeout(app));
 
     if (status == STATUS_OK)
-        status = db_rows_each(
-            app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_HOSTS),
-            &since, 1, take_host, &hosts, diag);
+        status = db_rows_each(app->db, SQL(SCRIPT_VERSION_HOSTS, since),
+                              take_host, &hosts, diag);
     *has = *certain = false;
     for (size_t i = 0; status == STATUS_OK && !*certain && i < hosts.count;
          i++) {
@@ -181,8 +179,7 @@ enum status running_hosts_any(struct application *app, bool *any,
 
     *any = false;
     return status == STATUS_OK
-               ? db_query_int64(app->db,
-                                catalog_sql(app->catalog, SQL_HOSTS_RUNNING),
-                                times, 2, &one, any, diag)
+               ? db_query_int64(app->db, DB_BIND_ALL(SQL_HOSTS_RUNNING, times),
+                                &one, any, diag)
                : status;
 }

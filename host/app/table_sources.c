@@ -63,7 +63,6 @@ void table_sources_open(struct application *app)
         source_list_new(&(struct source_env){
             .db = app->db,
             .names = &settings->names,
-            .catalog = (const struct catalog *const *)&app->catalog,
             .partitions = settings->partitions,
             .poll_min_us = settings->poll_min_us,
             .poll_max_us = settings->poll_max_us,

@@ -33,7 +33,6 @@ struct tag_index tagging_rules(struct application *app,
 {
     return (struct tag_index){
         .db = app->db,
-        .catalog = app->catalog,
         .names = &app->settings->names,
         .store = app->store,
         .types = script_event_types(script),
@@ -58,9 +57,8 @@ enum status tagging_obstacle(struct application *app,
     enum status status = STATUS_OK;
 
     if (event_tags_by_trigger(app->db))
-        status = db_query_int64(
-            app->db, catalog_sql(app->catalog, SQL_SCHEMA_TAGS_STATE), NULL, 0,
-            &current, &found, diag);
+        status = db_query_int64(app->db, SQL(SCHEMA_TAGS_STATE), &current,
+                                &found, diag);
     if (status == STATUS_OK)
         status = running_hosts_has_older(app, &older, diag);
     *obstacle = current == 0 ? TAGGING_OLD_ROUTINES

@@ -17,7 +17,6 @@ struct typed_env typed_events_env(struct application *app,
 {
     return (struct typed_env){
         .db = app->db,
-        .catalog = app->catalog,
         .names = &app->settings->names,
         .types = script != NULL ? script_event_types(script) : NULL,
         .ids = &app->ids,

@@ -29,9 +29,8 @@ static enum status read_names(struct application *app, struct diag *diag)
 
     arena_free(&names->arena);
     *names = (struct typed_names){.read_at = clock_monotonic()};
-    status = db_rows_each(app->db,
-                          catalog_sql(app->catalog, SQL_TYPED_NAMES_READ), NULL,
-                          0, take_name, names, diag);
+    status = db_rows_each(app->db, SQL(TYPED_NAMES_READ), take_name, names,
+                          diag);
     if (status != STATUS_OK && status != STATUS_PERMANENT)
         return status;
     names->usable = status == STATUS_OK;
@@ -98,11 +97,9 @@ enum status typed_names_check(struct application *app,
 static enum status change(struct application *app, enum sql_statement statement,
                           struct text name, struct diag *diag)
 {
-    const struct db_value param = db_text_value(name);
     int64_t affected;
-    enum status status = db_execute(app->db,
-                                    catalog_sql(app->catalog, statement),
-                                    &param, 1, &affected, diag);
+    enum status status = db_execute(
+        app->db, DB_BIND(statement, db_text_value(name)), &affected, diag);
 
     /* Ignore the error if another worker wrote first or the user has read-only
      * access. */

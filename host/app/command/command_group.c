@@ -72,11 +72,8 @@ static enum status commit(struct application *app, struct dispatch **dispatches,
     if (status == STATUS_OK)
         status = command_expire(app, count, diag);
     if (status == STATUS_OK && app->settings->notify)
-        status = notify_send(app->db, app->catalog, diag);
-    if (status == STATUS_OK)
-        return db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+        status = notify_send(app->db, diag);
+    return db_end(app->db, status, diag);
 }
 
 static enum status try_alone(void *arg, struct diag *diag)

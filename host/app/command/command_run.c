@@ -35,13 +35,11 @@ enum status command_expire(struct application *app, size_t commands,
         db_integer(EXPIRE_LIMIT * (int64_t)commands)};
 
     if (status == STATUS_OK)
-        status = db_queue(app->db,
-                          catalog_sql(app->catalog, SQL_COMMAND_RESULTS_EXPIRE),
-                          params, 2, DB_ANY_ROWS, -1, diag);
+        status = db_write(
+            app->db, DB_BIND_ALL(SQL_COMMAND_RESULTS_EXPIRE, params), diag);
     if (status == STATUS_OK && app->settings->inputs.strict)
-        status = db_queue(app->db,
-                          catalog_sql(app->catalog, SQL_COMMAND_DIGESTS_EXPIRE),
-                          params, 2, DB_ANY_ROWS, -1, diag);
+        status = db_write(
+            app->db, DB_BIND_ALL(SQL_COMMAND_DIGESTS_EXPIRE, params), diag);
     return status;
 }
 
@@ -61,9 +59,7 @@ static enum status run_once(void *arg, struct diag *diag)
         diag_set(diag, STATUS_FAILED, "%s", failure.reason);
     if (status == STATUS_OK && !running->outcome->repeated)
         status = command_expire(app, 1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
+    status = db_end(app->db, status, diag);
     return status == STATUS_OK && running->outcome->repeated
                ? repeat_confirm(app, diag)
                : status;

@@ -23,15 +23,11 @@ static enum status replicate(struct application *app, const struct change *c,
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(app->db, catalog_sql(app->catalog, c->make), &up,
-                          undoes ? c->nparams : 0, DB_ANY_ROWS, -1, diag);
+        status = db_write(
+            app->db, DB_BIND_N(c->make, &up, undoes ? c->nparams : 0), diag);
     if (status == STATUS_OK && undoes)
-        status = db_queue(app->db, catalog_sql(app->catalog, c->undo), &down,
-                          c->nparams, DB_ANY_ROWS, -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+        status = db_write(app->db, DB_BIND_N(c->undo, &down, c->nparams), diag);
+    return db_end(app->db, status, diag);
 }
 
 /* A change is denied even where no replica makes it necessary. */
@@ -40,9 +36,8 @@ static enum status report_denial(struct application *app, struct diag *diag)
     const struct diag denial = *diag;
     bool waits = false;
     int64_t one;
-    enum status status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_REPEAT_WAITS), NULL, 0, &one,
-        &waits, diag);
+    enum status status = db_query_int64(app->db, SQL(REPEAT_WAITS), &one,
+                                        &waits, diag);
 
     if (status == STATUS_OK && waits)
         log_write(
@@ -67,8 +62,8 @@ enum status repeat_ask(struct application *app, bool *needed, struct diag *diag)
     *needed = false;
     if (catalog_raw(db_dialect(app->db), SQL_REPEAT_WAITS).len == 0)
         return STATUS_OK;
-    return db_queue_query(app->db, catalog_sql(app->catalog, SQL_REPEAT_WAITS),
-                          NULL, 0, take_wait, needed, -1, diag);
+    return db_queue_query(app->db, SQL(REPEAT_WAITS), take_wait, needed, -1,
+                          diag);
 }
 
 enum status repeat_confirm(struct application *app, struct diag *diag)

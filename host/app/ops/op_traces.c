@@ -13,6 +13,6 @@ enum status op_traces_read(struct op_call *call, enum trace_owner owner,
     if (!failed ||
         !optional_tables_can_read(call->context.app, TABLE_FAILURE_TRACES))
         return STATUS_OK;
-    return failure_trace_read_rows(call->env.db, call->env.catalog, owner, rows,
-                                   count, &call->arena, diag);
+    return failure_trace_read_rows(call->env.db, owner, rows, count,
+                                   &call->arena, diag);
 }

@@ -54,7 +54,6 @@ enum status op_run(struct op_call *call, const struct op_context *context,
     call->context = *context;
     call->env = (struct operate_env){
         .db = app->db,
-        .catalog = app->catalog,
         .names = &app->settings->names,
         .clock = &app->clock,
         .notify = app->settings->notify,

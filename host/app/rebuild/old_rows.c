@@ -50,7 +50,7 @@ static enum status read_sample(struct search *s, const char *table,
     db_print_name(s->app->db, table, &text);
     buffer_printf(&text, " LIMIT %d", limit);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
-    status = db_rows_each(s->app->db, &sql, NULL, 0, fn, s, diag);
+    status = db_rows_each(s->app->db, DB_BIND(&sql), fn, s, diag);
     buffer_free(&text);
     return status;
 }
@@ -110,8 +110,7 @@ static enum status search_keyed(struct search *s, struct diag *diag)
     if (status != STATUS_OK || s->nkeys == 0)
         return status;
     keys = db_texts(s->keys, s->nkeys);
-    return db_rows_each(db, catalog_sql(s->app->catalog, SQL_EPOCHS_OWNERS),
-                        &keys, 1, take_owner, s, diag);
+    return db_rows_each(db, SQL(EPOCHS_OWNERS, keys), take_owner, s, diag);
 }
 
 /* --- SQL projections ------------------------------------------------------ */
@@ -198,9 +197,8 @@ static enum status search_sql(struct search *s, struct diag *diag)
 
     if (status != STATUS_OK || (known && s->table == NULL))
         return status;
-    return db_rows_each(s->app->db,
-                        catalog_sql(s->app->catalog, SQL_STATUS_CONSUMERS),
-                        NULL, 0, take_consumer, s, diag);
+    return db_rows_each(s->app->db, SQL(STATUS_CONSUMERS), take_consumer, s,
+                        diag);
 }
 
 enum status old_rows_table(struct application *app, const struct script *script,
@@ -231,8 +229,8 @@ static enum status find_lost_checkpoints(struct search *s,
     const char *successor, *dropped = NULL;
     struct checkpoints stored;
     struct checkpoint_lock lock;
-    enum status status = former_read(app->db, app->catalog, d->name, &s->arena,
-                                     &successor, diag);
+    enum status status = former_read(app->db, d->name, &s->arena, &successor,
+                                     diag);
 
     s->was_used = status == STATUS_OK && successor != NULL;
     if (!s->was_used || strcmp(successor, d->name) != 0)
@@ -240,15 +238,14 @@ static enum status find_lost_checkpoints(struct search *s,
     *lost = !row->exists;
     if (*lost || registry_verdict(row, &d->fingerprint) == FINGERPRINT_CHANGED)
         return STATUS_OK;
-    status = state_table_open(&s->state, app->db, app->catalog,
-                              &app->settings->names, diag);
+    status = state_table_open(&s->state, app->db, &app->settings->names, diag);
     if (status == STATUS_OK)
         status = dropped_source_find(&s->state, row, d->sources, &dropped,
                                      diag);
     checkpoints_init(&stored, app->settings->partitions);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
-        status = checkpoint_read(app->db, app->catalog, row->id, d->sources[i],
-                                 &stored, &lock, diag);
+        status = checkpoint_read(app->db, row->id, d->sources[i], &stored,
+                                 &lock, diag);
     checkpoints_free(&stored);
     *lost = status == STATUS_REFUSED ||
             (status == STATUS_OK && dropped != NULL);
@@ -266,7 +263,7 @@ enum status old_rows_subscribe(struct application *app,
     int64_t now = clock_now(&app->clock);
     struct state_table state;
     struct consumer_row row;
-    enum status status = state_table_open(&state, app->db, app->catalog,
+    enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
     if (found->repeats)
@@ -279,17 +276,14 @@ enum status old_rows_subscribe(struct application *app,
          i++)
         status = dropped_source_clear(&state, before, d->sources[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
-        status = registry_subscribe(app->db, app->catalog, &name, d->sources[i],
+        status = registry_subscribe(app->db, &name, d->sources[i],
                                     app->settings->partitions, &app->ids, now,
                                     &row, diag);
     if (status == STATUS_OK && found->rebuilds && d->nsources > 0 &&
         (before->exists ? row.epoch == before->epoch : !row.has_fingerprint))
-        status = registry_set_state(app->db, app->catalog, &row,
-                                    CONSUMER_REBUILDING, HALT_NONE, now, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+        status = registry_set_state(app->db, &row, CONSUMER_REBUILDING,
+                                    HALT_NONE, now, diag);
+    return db_end(app->db, status, diag);
 }
 
 /* Lets a SQL projection run again after an unsubscribe. If its tables have
@@ -343,7 +337,7 @@ enum status old_rows_check(struct application *app, const struct script *script,
     if (status == STATUS_OK)
         status = projection_rename_pending(app, d, &former, diag);
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK && former == NULL)
         status = find_lost_checkpoints(&s, &row, &lost, diag);
     if (status == STATUS_OK && former == NULL && (lost || !row.exists))

@@ -33,11 +33,11 @@ enum status projection_rename_pending(struct application *app,
 
     *former = NULL;
     if (d->nrenamed_from > 0)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     for (size_t i = 0;
          status == STATUS_OK && !row.exists && i < d->nrenamed_from; i++) {
         name.name = d->renamed_from[i].data;
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
         *former = row.exists ? name.name : NULL;
     }
     return status;
@@ -67,12 +67,11 @@ static enum status follow(struct application *app, struct arena *arena,
     for (;;) {
         const struct consumer_name at = {CONSUMER_TYPE_PROJECTION, *name};
         struct consumer_row row;
-        enum status status = registry_read(app->db, app->catalog, &at, &row,
-                                           diag);
+        enum status status = registry_read(app->db, &at, &row, diag);
 
         if (status != STATUS_OK || row.exists)
             return status;
-        status = former_read(app->db, app->catalog, at.name, arena, name, diag);
+        status = former_read(app->db, at.name, arena, name, diag);
         if (status != STATUS_OK || *name == NULL ||
             strcmp(*name, at.name) == 0) {
             *name = NULL;
@@ -173,7 +172,7 @@ static enum status plan(struct application *app, const struct script *script,
     r->before = *d;
     r->before.name = name.name;
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &r->row, diag);
+        status = registry_read(app->db, &name, &r->row, diag);
     if (status == STATUS_OK)
         status = restore_sources(app, script, &r->before, arena, diag);
     if (status != STATUS_OK || r->former == NULL ||
@@ -206,9 +205,8 @@ static enum status check_table(struct application *app, struct rename *r,
         r->before.table = r->declaration->table;
         return status;
     }
-    status = generated_ddl_read(
-        app->db, catalog_sql(app->catalog, SQL_TABLE_RENAME_OBSTACLES), &table,
-        1, &users, diag);
+    status = generated_ddl_read(app->db, SQL(TABLE_RENAME_OBSTACLES, table),
+                                &users, diag);
     if (status == STATUS_OK && !exists)
         status = diag_set(diag, STATUS_REFUSED, "its table %s is missing",
                           r->table);
@@ -234,14 +232,12 @@ static enum status check_topic(struct application *app, const struct rename *r,
                           source = db_string(topic);
     int64_t position;
     bool found = false;
-    enum status status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_READ_MODEL_LAST), &name, 1,
-        &position, &found, diag);
+    enum status status = db_query_int64(app->db, SQL(READ_MODEL_LAST, name),
+                                        &position, &found, diag);
 
     if (status == STATUS_OK && !found)
-        status = db_query_int64(
-            app->db, catalog_sql(app->catalog, SQL_RETENTION_SLOWEST), &source,
-            1, &position, &found, diag);
+        status = db_query_int64(app->db, SQL(RETENTION_SLOWEST, source),
+                                &position, &found, diag);
     if (status != STATUS_OK || !found)
         return status;
     return diag_set(diag, STATUS_REFUSED,
@@ -314,8 +310,8 @@ static enum status run_steps(struct application *app, const struct step *steps,
 
         for (; n < 3 && s->params[n] != NULL; n++)
             params[n] = db_string(s->params[n]);
-        status = db_execute(app->db, catalog_sql(app->catalog, s->statement),
-                            params, n, NULL, diag);
+        status = db_execute(app->db, DB_BIND_N(s->statement, params, n), NULL,
+                            diag);
     }
     return status;
 }
@@ -355,18 +351,18 @@ static enum status move(struct application *app, const struct rename *r,
     enum status status;
 
     uuid_format(&uuid, id);
-    status = holes_move(app->db, app->catalog, r->row.id, id, diag);
+    status = holes_move(app->db, r->row.id, id, diag);
     if (status == STATUS_OK)
-        status = lost_history_move(
-            &(struct lost_history){&app->topics, app->db, app->catalog,
-                                   &app->settings->names, from},
-            to, diag);
+        status = lost_history_move(&(struct lost_history){&app->topics, app->db,
+                                                          &app->settings->names,
+                                                          from},
+                                   to, diag);
     if (status == STATUS_OK)
         status = run_steps(app, steps, sizeof(steps) / sizeof(*steps), diag);
     if (status == STATUS_OK)
-        status = former_write(app->db, app->catalog, to, NULL, diag);
+        status = former_write(app->db, to, NULL, diag);
     if (status == STATUS_OK)
-        status = former_write(app->db, app->catalog, from, to, diag);
+        status = former_write(app->db, from, to, diag);
     if (status != STATUS_OK || (db_abilities(app->db) & DB_CAN_SEQUENCE) != 0)
         return status;
     return run_steps(app, counter, 2, diag);
@@ -384,10 +380,9 @@ static enum status store_fingerprint(struct application *app,
                             &r->declaration->fingerprint, text))
         return STATUS_OK;
     return db_queue(app->db,
-                    catalog_sql(app->catalog, SQL_CONSUMER_SET_FINGERPRINT),
-                    (struct db_value[]){db_string(r->row.id), db_string(text),
-                                        db_string(r->row.fingerprint)},
-                    3, 1, -1, diag);
+                    SQL(CONSUMER_SET_FINGERPRINT, db_string(r->row.id),
+                        db_string(text), db_string(r->row.fingerprint)),
+                    1, -1, diag);
 }
 
 /* Locks the checkpoints of the consumers to rename, then rereads their rows. */
@@ -401,9 +396,9 @@ static enum status prepare(struct projection_renames *all, struct diag *diag)
 
         status = plan(app, all->script, r, &all->arena, diag);
         if (status == STATUS_OK && r->former != NULL)
-            status = i < all->count ? checkpoint_lock_all(app->db, app->catalog,
-                                                          r->row.id, diag)
-                                    : check(app, r, &all->arena, diag);
+            status = i < all->count
+                         ? checkpoint_lock_all(app->db, r->row.id, diag)
+                         : check(app, r, &all->arena, diag);
     }
     return status;
 }
@@ -412,10 +407,8 @@ static enum status run_ddl(struct application *app,
                            enum sql_statement statement, const char *from,
                            const char *to, struct diag *diag)
 {
-    const struct db_value tables[] = {db_string(from), db_string(to)};
-
-    return generated_ddl_run(app->db, catalog_sql(app->catalog, statement),
-                             tables, 2, diag);
+    return generated_ddl_run(
+        app->db, DB_BIND(statement, db_string(from), db_string(to)), diag);
 }
 
 static enum status rename_tables(struct projection_renames *all,
@@ -529,9 +522,7 @@ enum status projection_rename(struct application *app,
         status = db_begin_schema(app->db, diag);
         if (status == STATUS_OK)
             status = projection_rename_apply(&all, diag);
-        if (status == STATUS_OK)
-            status = db_commit(app->db, NULL, diag);
-        db_rollback(app->db);
+        status = db_end(app->db, status, diag);
     }
     projection_rename_end(&all, status, diag);
     return status;

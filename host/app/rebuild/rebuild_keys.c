@@ -75,12 +75,12 @@ static enum status refuse_gap(const struct repair *r, const char *source,
     const struct application *app = r->app;
     int64_t lost;
     enum status status = lost_history_check(
-        &(struct lost_history){&app->topics, app->db, app->catalog,
-                               &app->settings->names, r->declaration->name},
+        &(struct lost_history){&app->topics, app->db, &app->settings->names,
+                               r->declaration->name},
         source, "rebuild these keys", &lost, diag);
 
     if (status == STATUS_OK && strcmp(source, TOPIC_EVENT_STORE) == 0) {
-        status = archived_streams_hold(app->db, app->catalog, diag);
+        status = archived_streams_hold(app->db, diag);
         if (status == STATUS_OK)
             status = archived_reads_check(app, r->declaration, r->keys,
                                           r->nkeys, "rebuild these keys", diag);
@@ -105,13 +105,11 @@ static enum status clear_undelivered(const struct repair *r, const char *source,
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < r->nkeys; i++) {
-        const struct db_value params[] = {db_string(r->consumer->row.id),
-                                          db_string(source),
-                                          db_text_value(r->keys[i])};
-
-        status = db_queue(app->db,
-                          catalog_sql(app->catalog, SQL_UNDELIVERED_CLEAR_KEY),
-                          params, 3, DB_ANY_ROWS, -1, diag);
+        status = db_write(app->db,
+                          SQL(UNDELIVERED_CLEAR_KEY,
+                              db_string(r->consumer->row.id), db_string(source),
+                              db_text_value(r->keys[i])),
+                          diag);
         if (status == STATUS_OK &&
             ((i + 1) % SIZE(REBUILD_QUEUED_KEYS) == 0 || i + 1 == r->nkeys))
             status = db_flush(app->db, NULL, diag);
@@ -122,8 +120,7 @@ static enum status clear_undelivered(const struct repair *r, const char *source,
 static enum status read_holes(struct pass *p, struct diag *diag)
 {
     struct application *app = p->repair->app;
-    const struct hole_owner owner = {app->db, app->catalog, NULL,
-                                     p->repair->consumer->row.id,
+    const struct hole_owner owner = {app->db, NULL, p->repair->consumer->row.id,
                                      p->reader.declaration->source};
     const struct source *source = source_of(
         topics_find(&app->topics, owner.source));
@@ -140,8 +137,8 @@ static enum status prepare_source(struct pass *p, struct diag *diag)
     const struct application *app = r->app;
     const char *id = r->consumer->row.id;
     const char *source = p->reader.declaration->source;
-    enum status status = checkpoint_lock(app->db, app->catalog, id, source,
-                                         &p->checkpoints, &p->lock, diag);
+    enum status status = checkpoint_lock(app->db, id, source, &p->checkpoints,
+                                         &p->lock, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -162,8 +159,7 @@ static enum status prepare_source(struct pass *p, struct diag *diag)
         status = compaction_hold_take(app->db, &app->settings->names, id,
                                       source, diag);
     if (status == STATUS_OK)
-        status = skips_read(app->db, app->catalog, id, source, 0, INT64_MAX,
-                            &p->skips, diag);
+        status = skips_read(app->db, id, source, 0, INT64_MAX, &p->skips, diag);
     if (status == STATUS_OK && p->lock.undelivered)
         status = clear_undelivered(r, source, diag);
     return status == STATUS_OK ? read_holes(p, diag) : status;
@@ -200,10 +196,10 @@ static enum status read_keyless(struct pass *p, struct diag *diag)
 
     for (size_t i = 0; i < page->count; i++)
         positions[i] = page->messages[i].position;
-    return undelivered_keyless(
-        app->db, app->catalog, p->repair->consumer->row.id,
-        p->reader.declaration->source, positions, page->count, &page->arena,
-        &p->keyless.rows, &p->keyless.count, diag);
+    return undelivered_keyless(app->db, p->repair->consumer->row.id,
+                               p->reader.declaration->source, positions,
+                               page->count, &page->arena, &p->keyless.rows,
+                               &p->keyless.count, diag);
 }
 
 static bool has_passed(const struct pass *p, const struct message *message,
@@ -383,18 +379,15 @@ static enum status run_transaction(struct repair *r, struct diag *diag)
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = checkpoint_lock_all(app->db, app->catalog, c->row.id, diag);
+        status = checkpoint_lock_all(app->db, c->row.id, diag);
     for (size_t i = 0; status == STATUS_OK && i < r->declaration->nsources; i++)
         status = replay_source(r, i, diag);
     if (status == STATUS_OK)
-        status = code_note_keep(app->db, app->catalog, &c->row,
-                                c->declaration.fingerprint, diag);
+        status = code_note_keep(app->db, &c->row, c->declaration.fingerprint,
+                                diag);
     if (status == STATUS_OK)
         status = store(r, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+    return db_end(app->db, status, diag);
 }
 
 static void collect_keys(struct repair *r)

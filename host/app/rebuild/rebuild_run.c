@@ -104,8 +104,8 @@ static enum status check_start(struct application *app,
         status = refuse_table(app, d, diag);
     if (status == STATUS_OK && !force && !d->passes_gaps)
         status = rebuild_check_history(
-            &(struct lost_history){&app->topics, app->db, app->catalog,
-                                   &app->settings->names, d->name},
+            &(struct lost_history){&app->topics, app->db, &app->settings->names,
+                                   d->name},
             d->sources, d->nsources, diag);
     if (status == STATUS_OK && !force && !d->passes_gaps)
         status = archived_reads_judge(
@@ -308,13 +308,12 @@ static enum status read_hosts(struct application *app,
                               const struct consumer_name *name, int64_t *hosts,
                               struct diag *diag)
 {
-    const struct db_value params[] = {db_string(name->type),
-                                      db_string(name->name)};
     bool found;
 
-    return db_query_int64(app->db,
-                          catalog_sql(app->catalog, SQL_CONSUMER_HOSTS), params,
-                          2, hosts, &found, diag);
+    return db_query_int64(
+        app->db,
+        SQL(CONSUMER_HOSTS, db_string(name->type), db_string(name->name)),
+        hosts, &found, diag);
 }
 
 static enum status take_failures(void *arg, struct db_rows *row,
@@ -333,11 +332,9 @@ enum status rebuild_progress_failures(struct application *app,
                                       struct rebuild_progress *progress,
                                       struct diag *diag)
 {
-    const struct db_value id = db_string(consumer_id);
-
     return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_UNDELIVERED_FAILURES),
-                        &id, 1, take_failures, progress, diag);
+                        SQL(UNDELIVERED_FAILURES, db_string(consumer_id)),
+                        take_failures, progress, diag);
 }
 
 enum status rebuild_progress_read(struct application *app, const char *consumer,

@@ -46,8 +46,8 @@ static enum status sample_source(struct sample_run *r, const char *source,
     struct topic *topic = topics_find(&r->app->topics, source);
     struct event_page page = {.count = 0};
     struct high_water_mark mark;
-    enum status status = topic_mark_read(&r->app->topics, r->app->db,
-                                         r->app->catalog, source, &mark, diag);
+    enum status status = topic_mark_read(&r->app->topics, r->app->db, source,
+                                         &mark, diag);
 
     for (size_t i = 0; status == STATUS_OK && (i < ntypes || i == 0); i++) {
         const struct event_filter filter = {.types = ntypes > 0 ? &d->stored[i]
@@ -203,9 +203,9 @@ static enum status run(struct sample_run *r, const struct script *script,
         status = projection_rename_pending(app, d, &former, diag);
     name.name = former != NULL ? former : d->name;
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK && row.exists)
-        status = checkpoint_lock_all(app->db, app->catalog, row.id, diag);
+        status = checkpoint_lock_all(app->db, row.id, diag);
     if (status == STATUS_OK && prepare != NULL)
         status = prepare(arg, diag);
     if (status == STATUS_OK)

@@ -9,7 +9,6 @@ struct shadow shadow_step_of(const struct application *app,
                              const char *projection)
 {
     return (struct shadow){.db = app->db,
-                           .catalog = app->catalog,
                            .names = &app->settings->names,
                            .projection = projection};
 }
@@ -39,7 +38,7 @@ enum status shadow_step_table_name(struct shadow *s, const char *stem,
         buffer_clear(&text);
         buffer_printf(&text, TEXT_FORMAT "__%lld", TEXT_ARGS(base),
                       (long long)n);
-        status = table_swap_has(s->db, s->catalog, text.data, &taken, diag);
+        status = table_swap_has(s->db, text.data, &taken, diag);
     }
     *name = arena_string(&s->arena, buffer_text(&text));
     buffer_free(&text);
@@ -72,8 +71,8 @@ static enum status enter(struct shadow *s, enum shadow_phase phase, int64_t now,
 static enum status rename_tables(struct shadow *s, int64_t now,
                                  struct diag *diag)
 {
-    const struct table_swap swap = {s->db, s->catalog, s->live_table,
-                                    s->incoming, s->table};
+    const struct table_swap swap = {s->db, s->live_table, s->incoming,
+                                    s->table};
     enum status status = table_swap_run(&swap, diag);
 
     s->incoming = NULL;
@@ -90,11 +89,9 @@ static enum status rename_tables(struct shadow *s, int64_t now,
  * checked twice. */
 static enum status switch_over(struct shadow *s, int64_t now, struct diag *diag)
 {
-    const struct table_swap swap = {s->db, s->catalog, s->live_table, s->table,
-                                    NULL};
+    const struct table_swap swap = {s->db, s->live_table, s->table, NULL};
     bool exists;
-    enum status status = table_swap_has(s->db, s->catalog, s->table, &exists,
-                                        diag);
+    enum status status = table_swap_has(s->db, s->table, &exists, diag);
 
     if (status == STATUS_OK && !exists)
         return diag_set(diag, STATUS_REFUSED,
@@ -121,7 +118,7 @@ static enum status switch_after_snapshots(struct application *app,
                                           struct shadow *s, int64_t now,
                                           struct diag *diag)
 {
-    const struct table_swap swap = {.db = s->db, .catalog = s->catalog};
+    const struct table_swap swap = {.db = s->db};
     struct buffer held = BUFFER_EMPTY;
     enum status status = table_swap_snapshots(&swap, s->old_snapshots, &held,
                                               diag);
@@ -148,13 +145,13 @@ static enum status sync_batch(struct application *app, struct shadow *s,
     struct read_model_writer writer;
     enum status status;
 
-    read_model_writer_init(&writer, s->projection, s->names, s->catalog,
+    read_model_writer_init(&writer, s->projection, s->names,
                            app->settings->partitions, app->settings->notify);
     status = read_model_sync(s, &writer, &app->ids, now, diag);
     if (status == STATUS_OK && s->synced_through == NULL &&
         strcmp(s->live.fingerprint, s->row.fingerprint) != 0)
-        status = compaction_expire_tombstones(s->db, s->catalog, s->names,
-                                              s->projection, diag);
+        status = compaction_expire_tombstones(s->db, s->names, s->projection,
+                                              diag);
     if (status != STATUS_OK)
         return status;
     return enter(s, s->synced_through != NULL ? SHADOW_SYNCING : SHADOW_KEPT,
@@ -173,12 +170,12 @@ enum status shadow_step_drop(struct shadow *s, struct diag *diag)
     if (status != STATUS_OK || s->phase == SHADOW_NONE)
         return status;
     if (s->row.exists)
-        status = registry_set_state(s->db, s->catalog, &s->row, CONSUMER_PAUSED,
-                                    HALT_NONE, s->since_us, diag);
+        status = registry_set_state(s->db, &s->row, CONSUMER_PAUSED, HALT_NONE,
+                                    s->since_us, diag);
     if (status == STATUS_OK)
         status = enter(s, SHADOW_DROPPING, s->since_us, diag);
     if (status == STATUS_OK)
-        status = table_swap_discard(s->db, s->catalog, s->table, diag);
+        status = table_swap_discard(s->db, s->table, diag);
     if (status == STATUS_OK)
         status = shadow_delete(s, diag);
     return status == STATUS_OK ? shadow_read_record(s, diag) : status;
@@ -206,8 +203,8 @@ static void store_error(const struct shadow *s, const char *error)
     struct diag ignored;
 
     if (db_begin(s->db, &ignored) == STATUS_OK &&
-        db_execute(s->db, catalog_sql(s->catalog, SQL_SHADOW_FAILED), params, 2,
-                   NULL, &ignored) == STATUS_OK)
+        db_execute(s->db, DB_BIND_ALL(SQL_SHADOW_FAILED, params), NULL,
+                   &ignored) == STATUS_OK)
         (void)!db_commit(s->db, NULL, &ignored);
     db_rollback(s->db);
 }
@@ -228,9 +225,7 @@ enum status shadow_step(struct application *app, struct shadow *s,
         return status;
     }
     status = advance(app, s, diag);
-    if (status == STATUS_OK)
-        status = db_commit(s->db, NULL, diag);
-    db_rollback(s->db);
+    status = db_end(s->db, status, diag);
     if (status != STATUS_OK)
         store_error(s, diag->message);
     else if (seen < SHADOW_SYNCING && s->phase >= SHADOW_SYNCING)

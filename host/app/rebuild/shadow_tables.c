@@ -41,8 +41,8 @@ static enum status run_reset(struct application *app,
 {
     struct sql_projection *projection = sql_projection_new(
         d, script_handler((struct script *)script), app->db, NULL);
-    const struct sql_redirect *redirect = sql_projection_isolate(
-        projection, app->db, app->catalog);
+    const struct sql_redirect *redirect = sql_projection_isolate(projection,
+                                                                 app->db);
     const struct applier applier = sql_projection_applier(projection);
     struct failure failure = {.reason = ""};
     enum status status = applier.ops->reset(applier.self, app->db, &failure,
@@ -103,8 +103,7 @@ enum status shadow_tables_count(struct application *app,
                                     diag);
         if (status == STATUS_OK)
             status = db_query_int64(
-                app->db, catalog_sql(app->catalog, SQL_SWAP_SET_HAS),
-                (struct db_value[]){db_string(""), db_string(name.data)}, 2,
+                app->db, SQL(SWAP_SET_HAS, db_string(""), db_string(name.data)),
                 &one, &found, diag);
         *missing += !found;
     }

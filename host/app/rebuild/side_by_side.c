@@ -86,15 +86,15 @@ static enum status subscribe(struct request *r, const char *source,
 {
     struct shadow *s = &r->shadow;
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, s->name};
-    const struct lost_history history = {&r->app->topics, s->db, s->catalog,
-                                         s->names, s->projection};
+    const struct lost_history history = {&r->app->topics, s->db, s->names,
+                                         s->projection};
     struct high_water_mark mark;
     int64_t lost = 0;
-    enum status status = topic_mark_read(&r->app->topics, s->db, s->catalog,
-                                         source, &mark, diag);
+    enum status status = topic_mark_read(&r->app->topics, s->db, source, &mark,
+                                         diag);
 
     if (status == STATUS_OK)
-        status = registry_subscribe(s->db, s->catalog, &name, source,
+        status = registry_subscribe(s->db, &name, source,
                                     r->app->settings->partitions, &r->app->ids,
                                     s->since_us, &s->row, diag);
     if (status == STATUS_OK && r->declaration->retracts &&
@@ -102,7 +102,7 @@ static enum status subscribe(struct request *r, const char *source,
         status = compaction_hold_take(s->db, &r->app->settings->names,
                                       s->row.id, source, diag);
     if (status == STATUS_OK)
-        status = checkpoint_reset(s->db, s->catalog, s->row.id, source, epoch,
+        status = checkpoint_reset(s->db, s->row.id, source, epoch,
                                   mark.end > 0 ? mark.end : CHECKPOINT_NONE,
                                   diag);
     if (status == STATUS_OK && mark.start > 0)
@@ -138,7 +138,7 @@ static enum status check_swap(struct request *r, const char *incoming,
                               struct diag *diag)
 {
     struct shadow *s = &r->shadow;
-    struct table_swap swap = {s->db, s->catalog, s->live_table, incoming, NULL};
+    struct table_swap swap = {s->db, s->live_table, incoming, NULL};
     enum status status = name_table(s, r->declaration, &swap.retired, diag);
 
     if (status == STATUS_OK)
@@ -196,15 +196,15 @@ static enum status probe_swap(struct request *r, struct diag *diag)
         (db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
         return STATUS_OK;
     s->live_table = live_table_of(r->declaration);
-    status = table_swap_discard(s->db, s->catalog, probe, diag);
+    status = table_swap_discard(s->db, probe, diag);
     if (status == STATUS_OK)
         status = create_as(r, probe, diag);
     if (status == STATUS_OK)
         status = check_swap(r, probe, diag);
     if (status == STATUS_OK)
-        return table_swap_discard(s->db, s->catalog, probe, diag);
+        return table_swap_discard(s->db, probe, diag);
     db_rollback(s->db);
-    (void)!table_swap_discard(s->db, s->catalog, probe, &ignored);
+    (void)!table_swap_discard(s->db, probe, &ignored);
     return status;
 }
 
@@ -270,13 +270,12 @@ static enum status start(struct request *r, struct diag *diag)
     if (status == STATUS_OK && !r->order->rollback)
         status = keep_archived(r, diag);
     if (status == STATUS_OK)
-        status = registry_rebuilt(s->db, s->catalog, &s->row, epoch,
-                                  s->since_us, diag);
+        status = registry_rebuilt(s->db, &s->row, epoch, s->since_us, diag);
     if (status == STATUS_OK)
-        status = undelivered_revive(s->db, s->catalog, s->row.id, diag);
+        status = undelivered_revive(s->db, s->row.id, diag);
     if (status == STATUS_OK)
-        status = registry_fingerprint_accept(s->db, s->catalog, &s->row,
-                                             &d->fingerprint, diag);
+        status = registry_fingerprint_accept(s->db, &s->row, &d->fingerprint,
+                                             diag);
     s->phase = SHADOW_BUILDING;
     s->rollback = r->order->rollback;
     s->keep_us = r->order->keep_us;

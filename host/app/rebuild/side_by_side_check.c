@@ -61,8 +61,7 @@ static enum status check_erasures(const struct side_by_side_check *check,
         buffer_clear(&line);
         buffer_printf(&line, SHADOW_UNERASED, i == 0 ? s->row.id : s->table);
         status = db_query_int64(s->db,
-                                catalog_sql(s->catalog, SQL_ERASURE_LEFT_IN),
-                                (struct db_value[]){db_string(line.data)}, 1,
+                                SQL(ERASURE_LEFT_IN, db_string(line.data)),
                                 &count, &exists, diag);
     }
     db_rollback(s->db);
@@ -121,8 +120,7 @@ static enum status check_source(const struct side_by_side_check *check,
     enum status status = STATUS_OK;
 
     if (read != NULL)
-        status = read_model_switch_read(s->db, s->catalog, read, &s->arena,
-                                        &topic, diag);
+        status = read_model_switch_read(s->db, read, &s->arena, &topic, diag);
     if (status == STATUS_OK && !(topic.on && topic.filled))
         return refuse(check,
                       "the read model topic that it reads is not filled; first "
@@ -130,8 +128,8 @@ static enum status check_source(const struct side_by_side_check *check,
                       diag);
     if (status == STATUS_OK)
         status = lost_history_check(
-            &(struct lost_history){&check->app->topics, s->db, s->catalog,
-                                   s->names, s->projection},
+            &(struct lost_history){&check->app->topics, s->db, s->names,
+                                   s->projection},
             source, "be rebuilt completely", &lost, diag);
     if (status == STATUS_OK && lost > 0)
         return refuse(check,
@@ -153,7 +151,7 @@ static enum status find_tables(const struct side_by_side_check *check,
 
     *kept = s->phase == SHADOW_KEPT && side_by_side_check_kind(s, d);
     if (!is_sql(d))
-        return table_swap_has(s->db, s->catalog, d->table, exists, diag);
+        return table_swap_has(s->db, d->table, exists, diag);
     status = shadow_tables_count(check->app, d, TABLE_SWAP_LIVE_SET, &count,
                                  &missing, diag);
     *exists = missing < count;
@@ -236,10 +234,8 @@ enum status side_by_side_check_plan(struct application *app,
     if (status == STATUS_OK && shadow.phase != SHADOW_SWITCHING)
         status = side_by_side_check_start(&check, diag);
     if (status == STATUS_OK && !is_sql(d))
-        status = table_swap_check(&(struct table_swap){app->db, app->catalog,
-                                                       d->table, d->table,
-                                                       NULL},
-                                  diag);
+        status = table_swap_check(
+            &(struct table_swap){app->db, d->table, d->table, NULL}, diag);
     db_rollback(app->db);
     shadow_free(&shadow);
     return status;

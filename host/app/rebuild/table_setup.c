@@ -180,10 +180,7 @@ static enum status change(struct work *w, bool objects, bool rest,
         status = projection_rename_apply(&w->renames, diag);
     if (status == STATUS_OK && rest)
         status = fill(w, diag);
-    if (status == STATUS_OK)
-        status = db_commit(w->db, NULL, diag);
-    db_rollback(w->db);
-    return status;
+    return db_end(w->db, status, diag);
 }
 
 static enum status run(struct work *w, struct diag *diag)

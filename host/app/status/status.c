@@ -44,8 +44,8 @@ static enum status read_blocker(struct status_reading *reading,
                                 struct status_topic *topic, struct diag *diag)
 {
     struct buffer sentence = BUFFER_EMPTY;
-    enum status status = high_water_mark_blocker(
-        reading->app->db, reading->app->catalog, topic->name, &sentence, diag);
+    enum status status = high_water_mark_blocker(reading->app->db, topic->name,
+                                                 &sentence, diag);
 
     if (status == STATUS_OK && sentence.len > 0)
         topic->blocked = arena_string(&reading->report->arena,
@@ -59,16 +59,15 @@ static enum status read_topics(struct status_reading *reading,
 {
     struct status_report *report = reading->report;
     size_t kept = 0;
-    enum status status = db_rows_each(
-        reading->app->db, catalog_sql(reading->app->catalog, SQL_STATUS_TOPICS),
-        NULL, 0, take_topic_name, report, diag);
+    enum status status = db_rows_each(reading->app->db, SQL(STATUS_TOPICS),
+                                      take_topic_name, report, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < report->ntopics; i++) {
         struct status_topic *topic = &report->topics[i];
         struct high_water_mark mark;
 
-        status = high_water_mark_read(reading->app->db, reading->app->catalog,
-                                      topic->name, &mark, diag);
+        status = high_water_mark_read(reading->app->db, topic->name, &mark,
+                                      diag);
         if (status != STATUS_OK)
             break;
         /* omit a topic that has always been empty */
@@ -133,9 +132,8 @@ static void check_vacuum(struct application *app, struct status_report *report)
     struct diag ignored;
 
     if (catalog_raw(db_dialect(app->db), SQL_VACUUM_BLOCKER).data != NULL)
-        (void)!db_rows_each(app->db,
-                            catalog_sql(app->catalog, SQL_VACUUM_BLOCKER), NULL,
-                            0, take_blocker, report, &ignored);
+        (void)!db_rows_each(app->db, SQL(VACUUM_BLOCKER), take_blocker, report,
+                            &ignored);
 }
 
 static enum status unknown_consumer(struct status_reading *reading,
@@ -222,7 +220,7 @@ enum status status_read(struct application *app,
     status_report_init(report, app);
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
-        status = state_table_open(&report->state, app->db, app->catalog,
+        status = state_table_open(&report->state, app->db,
                                   &app->settings->names, diag);
     if (status == STATUS_OK)
         status = read_topics(&reading, diag);

@@ -12,15 +12,13 @@ static enum status read_holder(struct application *app,
 {
     struct compaction_holder holder;
     const struct text source = buffer_text(&topic->source);
-    enum status status = compaction_hold(app->db, app->catalog, source, &holder,
-                                         diag);
+    enum status status = compaction_hold(app->db, source, &holder, diag);
     bool holds = holder.found && holder.position < topic->mark &&
                  found->waiting_since != 0;
 
     if (status == STATUS_OK && !holds && app->settings->tombstones_us > 0) {
         compaction_holder_free(&holder);
-        status = compaction_slowest(app->db, app->catalog, source, &holder,
-                                    diag);
+        status = compaction_slowest(app->db, source, &holder, diag);
         holds = holder.found && holder.position < topic->through;
     }
     if (status == STATUS_OK && holds) {
@@ -42,7 +40,7 @@ static enum status read_topic(struct application *app,
         .through = topic->through,
         .mark = topic->mark,
     };
-    enum status status = compaction_waiting(app->db, app->catalog, topic,
+    enum status status = compaction_waiting(app->db, topic,
                                             &found.waiting_since, diag);
 
     if (status == STATUS_OK)
@@ -65,7 +63,7 @@ enum status status_compaction_read(struct application *app,
     enum status status = STATUS_OK;
 
     while (status == STATUS_OK && found) {
-        status = compaction_next(app->db, app->catalog, &topic, &found, diag);
+        status = compaction_next(app->db, &topic, &found, diag);
         if (status == STATUS_OK && found)
             status = read_topic(app, &topic, report, diag);
     }

@@ -407,14 +407,13 @@ static enum status take_failed(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-static enum status read_all(struct lookup *lookup, enum sql_statement sql,
-                            const struct db_value *params, size_t nparams,
-                            db_row_fn take, struct diag *diag)
+static enum status read_all(struct lookup *lookup,
+                            struct db_statement statement, db_row_fn take,
+                            struct diag *diag)
 {
     const struct application *app = lookup->reading->app;
 
-    return db_rows_each(app->db, catalog_sql(app->catalog, sql), params,
-                        nparams, take, lookup, diag);
+    return db_rows_each(app->db, statement, take, lookup, diag);
 }
 
 static enum status read_last_failures(struct lookup *lookup, struct diag *diag)
@@ -431,8 +430,8 @@ static enum status read_last_failures(struct lookup *lookup, struct diag *diag)
     if (count == 0)
         return STATUS_OK;
     param = db_texts(ids, count);
-    return read_all(lookup, SQL_STATUS_LAST_FAILURES, &param, 1,
-                    take_last_failure, diag);
+    return read_all(lookup, SQL(STATUS_LAST_FAILURES, param), take_last_failure,
+                    diag);
 }
 
 static enum status read_stored(struct lookup *lookup, struct diag *diag)
@@ -441,11 +440,11 @@ static enum status read_stored(struct lookup *lookup, struct diag *diag)
     const struct db_value params[] = {db_string(lookup->only),
                                       db_integer(STATUS_FAILED_LIMIT)};
     bool unresolved = false;
-    enum status status = read_all(lookup, SQL_STATUS_PROGRESS, params, 1,
+    enum status status = read_all(lookup, SQL(STATUS_PROGRESS, params[0]),
                                   take_progress, diag);
 
     if (status == STATUS_OK)
-        status = read_all(lookup, SQL_STATUS_UNDELIVERED, params, 1,
+        status = read_all(lookup, SQL(STATUS_UNDELIVERED, params[0]),
                           take_undelivered, diag);
     for (size_t i = 0; i < report->nconsumers; i++) {
         struct status_consumer *consumer = &report->consumers[i];
@@ -456,12 +455,13 @@ static enum status read_stored(struct lookup *lookup, struct diag *diag)
                   sizeof(*consumer->undelivered), by_status);
     }
     if (status == STATUS_OK && unresolved)
-        status = read_all(lookup, SQL_STATUS_BLOCKED, params, 1, take_blocked,
+        status = read_all(lookup, SQL(STATUS_BLOCKED, params[0]), take_blocked,
                           diag);
     if (status == STATUS_OK)
         status = read_last_failures(lookup, diag);
     if (status == STATUS_OK && lookup->only != NULL)
-        status = read_all(lookup, SQL_STATUS_FAILED_MESSAGES, params, 2,
+        status = read_all(lookup,
+                          DB_BIND_ALL(SQL_STATUS_FAILED_MESSAGES, params),
                           take_failed, diag);
     return status;
 }
@@ -554,8 +554,8 @@ enum status status_consumers_read(struct status_reading *reading,
     };
     struct status_lag_counts counts = {.arena = ARENA_EMPTY};
     size_t registered;
-    enum status status = read_all(&lookup, SQL_STATUS_CONSUMERS, NULL, 0,
-                                  take_consumer, diag);
+    enum status status = read_all(&lookup, SQL(STATUS_CONSUMERS), take_consumer,
+                                  diag);
 
     registered = report->nconsumers;
     add_new_consumers(reading);

@@ -71,12 +71,11 @@ static enum status read_failure(struct application *app, const char *type,
                                 struct arena *arena, struct diag *diag)
 {
     struct looking looking = {failure, deadline_status_word(of), arena};
-    const struct db_value params[] = {db_string(type),
-                                      db_string(looking.status)};
 
-    return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_STATUS_FAILED_DEADLINE),
-                        params, 2, take_failure, &looking, diag);
+    return db_rows_each(
+        app->db,
+        SQL(STATUS_FAILED_DEADLINE, db_string(type), db_string(looking.status)),
+        take_failure, &looking, diag);
 }
 
 enum status status_deadlines_read(struct application *app,
@@ -92,9 +91,8 @@ enum status status_deadlines_read(struct application *app,
     if (status != STATUS_OK)
         return status;
     param = db_timestamp(report->deadline_us - OVERDUE_US);
-    status = db_rows_each(app->db,
-                          catalog_sql(app->catalog, SQL_STATUS_DEADLINES),
-                          &param, 1, take_type, &reading, diag);
+    status = db_rows_each(app->db, SQL(STATUS_DEADLINES, param), take_type,
+                          &reading, diag);
     for (size_t i = 0; status == STATUS_OK && i < report->ndeadlines; i++) {
         struct status_deadlines *d = &report->deadlines[i];
 

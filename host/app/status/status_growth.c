@@ -28,8 +28,8 @@ static void note(struct application *app, struct status_report *report,
         schema_has_table(app->db, names, table, &exists, &ignored) ==
             STATUS_OK &&
         exists &&
-        db_rows_each(app->db, catalog_sql(app->catalog, size), NULL, 0,
-                     take_rows, &rows, &ignored) == STATUS_OK &&
+        db_rows_each(app->db, DB_BIND(size), take_rows, &rows, &ignored) ==
+            STATUS_OK &&
         rows >= LARGE_ROWS)
         status_word_say(report, false,
                         "table %s has about %lld rows, and keeps finished ones "

@@ -25,5 +25,5 @@ static void take_topic(void *arg, const struct read_model_topic_row *row)
 enum status status_off_read(struct application *app,
                             struct status_report *report, struct diag *diag)
 {
-    return read_model_off_list(app->db, app->catalog, take_topic, report, diag);
+    return read_model_off_list(app->db, take_topic, report, diag);
 }

@@ -93,7 +93,7 @@ static enum status read_reservation(struct status_reading *reading,
     struct buffer cause = BUFFER_EMPTY;
     struct reservation all;
     struct owner owner;
-    enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
+    enum status status = owner_read(app->db, &name, &owner, diag);
 
     if (status != STATUS_OK || !owner.is_reserved)
         return status;
@@ -133,8 +133,8 @@ enum status status_owners_read(struct status_reading *reading,
                                struct diag *diag)
 {
     const struct application *app = reading->app;
-    enum status status = owner_each_abandoned(
-        app->db, app->catalog, take_abandoned, reading->report, diag);
+    enum status status = owner_each_abandoned(app->db, take_abandoned,
+                                              reading->report, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < reading->report->nconsumers;
          i++)
@@ -143,8 +143,8 @@ enum status status_owners_read(struct status_reading *reading,
                                       diag);
     if (status != STATUS_OK)
         return status;
-    status = db_rows_each(app->db, catalog_sql(app->catalog, SQL_STATUS_OWNERS),
-                          NULL, 0, take, reading->report, diag);
+    status = db_rows_each(app->db, SQL(STATUS_OWNERS), take, reading->report,
+                          diag);
     return status == STATUS_OK ? find_silent(reading, diag) : status;
 }
 

@@ -135,8 +135,7 @@ static enum status find_rejection(struct application *app,
     const struct saga_step_row *row;
     bool rejected = !back;
     enum status status = saga_step_store_read(
-        app->db, app->catalog, text_of(saga->type), text_of(saga->example),
-        &steps, diag);
+        app->db, text_of(saga->type), text_of(saga->example), &steps, diag);
 
     /* An unreadable row must not fail the whole report. */
     if (status != STATUS_OK)
@@ -180,9 +179,8 @@ enum status status_saga_read(struct application *app,
                                       &consumer->sagas, diag);
     }
     if (status == STATUS_OK)
-        status = db_rows_each(app->db,
-                              catalog_sql(app->catalog, SQL_STATUS_SAGA_STEPS),
-                              NULL, 0, take_row, &reading, diag);
+        status = db_rows_each(app->db, SQL(STATUS_SAGA_STEPS), take_row,
+                              &reading, diag);
     for (size_t i = 0; status == STATUS_OK && i < report->nsagas; i++)
         status = find_rejection(app, request, &report->sagas[i], &report->arena,
                                 diag);

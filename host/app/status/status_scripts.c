@@ -54,15 +54,14 @@ enum status status_scripts_read(struct application *app,
                                 struct status_report *report, struct diag *diag)
 {
     struct reading reading = {.report = report};
-    const struct db_value limit = db_integer(ROWS);
     size_t running = 0;
     enum status status = db_now(app->db, &reading.gone_at, diag);
 
     reading.gone_at -= running_hosts_timeout(app);
     if (status == STATUS_OK)
-        status = db_rows_each(
-            app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSIONS_READ),
-            &limit, 1, take_row, &reading, diag);
+        status = db_rows_each(app->db,
+                              SQL(SCRIPT_VERSIONS_READ, db_integer(ROWS)),
+                              take_row, &reading, diag);
     for (size_t i = 0; i < report->nscripts; i++)
         if (report->scripts[i].runs)
             report->scripts[running++] = report->scripts[i];

@@ -136,9 +136,8 @@ static void name_holder(struct table_check check, const char *name)
 
     check.table = name;
     if (catalog_raw(db_dialect(app->db), SQL_TABLE_HOLDER).data != NULL)
-        (void)!db_rows_each(app->db,
-                            catalog_sql(app->catalog, SQL_TABLE_HOLDER), &table,
-                            1, take_holder, &check, &ignored);
+        (void)!db_rows_each(app->db, SQL(TABLE_HOLDER, table), take_holder,
+                            &check, &ignored);
 }
 
 /* Marks the consumer that a new one continues. A table that is named after a

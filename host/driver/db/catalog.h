@@ -17,10 +17,6 @@
 #include "base/buffer.h"
 #include "driver/db/db.h"
 
-/* The values are in the generated sql_statements.h. No header includes that
- * file, so a new statement recompiles only the files that name statements. */
-enum sql_statement { SQL_NONE = -1 };
-
 struct catalog; /* driver/db/catalog.c */
 
 struct catalog_name {

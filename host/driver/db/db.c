@@ -1,6 +1,7 @@
 #include "driver/db/db.h"
 
 #include "base/memory.h"
+#include "driver/db/catalog.h"
 #include "driver/db/db_core.h"
 #include "driver/db/db_on_commit.h"
 #include "driver/db/db_yield.h"
@@ -94,6 +95,29 @@ void db_close(struct db *db)
     buffer_free(&db->url);
     buffer_free(&db->url_shown);
     mem_free(db);
+}
+
+void db_use_catalog(struct db *db, const struct catalog *catalog)
+{
+    db->catalog = catalog;
+}
+
+const struct catalog *db_catalog(const struct db *db)
+{
+    return db->catalog;
+}
+
+const struct db_sql *db_sql_of(const struct db *db, enum sql_statement name)
+{
+    assert(db->catalog != NULL);
+    return catalog_sql(db->catalog, name);
+}
+
+const struct db_sql *db_resolve(const struct db *db,
+                                struct db_statement statement)
+{
+    return statement.sql != NULL ? statement.sql
+                                 : db_sql_of(db, statement.name);
 }
 
 void db_check_reopened(struct db *db,
@@ -200,7 +224,7 @@ enum status db_lock_wait(struct db *db, enum db_wait wait, struct diag *diag)
     if (text == NULL || !db->in_transaction)
         return STATUS_OK;
     sql = db_sql_make(text_of(text), DB_HOST);
-    return db_queue(db, &sql, NULL, 0, DB_ANY_ROWS, -1, diag);
+    return db_write(db, DB_BIND(&sql), diag);
 }
 
 bool db_is_lock_timeout(const struct diag *diag)
@@ -260,11 +284,11 @@ int64_t db_failed_tag(const struct db *db)
 
 /* --- statements ---------------------------------------------------------- */
 
-enum status db_execute(struct db *db, const struct db_sql *sql,
-                       const struct db_value *params, size_t nparams,
+enum status db_execute(struct db *db, struct db_statement statement,
                        int64_t *affected, struct diag *diag)
 {
-    return db_core_run(db, sql, params, nparams, NULL, affected,
+    return db_core_run(db, db_resolve(db, statement), statement.params,
+                       statement.nparams, NULL, affected,
                        db_core_diag(db, diag));
 }
 
@@ -280,15 +304,21 @@ static enum status may_queue(struct db *db, struct diag *diag)
     return status;
 }
 
-enum status db_queue(struct db *db, const struct db_sql *sql,
-                     const struct db_value *params, size_t nparams,
+enum status db_queue(struct db *db, struct db_statement statement,
                      int64_t expect, int64_t tag, struct diag *diag)
 {
     enum status status = may_queue(db, diag);
 
     if (status == STATUS_OK)
-        queue_statement(&db->queue, sql, params, nparams, expect, tag);
+        queue_statement(&db->queue, db_resolve(db, statement), statement.params,
+                        statement.nparams, expect, tag);
     return status;
+}
+
+enum status db_write(struct db *db, struct db_statement statement,
+                     struct diag *diag)
+{
+    return db_queue(db, statement, DB_ANY_ROWS, -1, diag);
 }
 
 enum status db_queue_bulk(struct db *db, enum db_bulk what,

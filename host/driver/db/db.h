@@ -27,8 +27,9 @@
 #include "base/arena.h"
 #include "base/buffer.h"
 #include "base/status.h"
-#include "driver/db/value.h"
+#include "driver/db/db_sql.h"
 
+struct catalog;      /* driver/db/catalog.h */
 struct catalog_name; /* driver/db/catalog.h */
 struct db;           /* driver/db/db.c */
 struct db_rows;      /* an open result */
@@ -61,32 +62,6 @@ struct db_options {
     bool unlocked;
     struct db_renewal renewal; /* runs before each connection */
 };
-
-/** The source of a statement. Scripts may not change the session or the schema:
- * PRAGMA, ATTACH, BEGIN, SET, CREATE and the like are refused. */
-enum db_origin {
-    DB_HOST,
-    DB_PERSON, /* from a test or from `moontide copy`; unrestricted */
-    DB_SCRIPT,
-    DB_SCRIPT_READ, /* a script's statement that may only read */
-};
-
-/** A statement's text in the dialect's own parameter style. The text must
- * outlive the connection's use of it (catalog, declaration). */
-struct db_sql {
-    struct text text;
-    uint64_t hash; /* hash of text; key of the statement cache */
-    enum db_origin origin;
-    /** The result may be large, so the driver holds one row at a time. No other
-     * statement may run until the result is closed. */
-    bool large;
-    /** The statement cannot run in a transaction, such as CREATE INDEX
-     * CONCURRENTLY. Only for db_execute, while no transaction is open. */
-    bool alone;
-    bool reads; /* it is known to write and lock nothing */
-};
-
-struct db_sql db_sql_make(struct text text, enum db_origin origin);
 
 /** Capabilities that callers test instead of comparing dialect names. */
 enum db_can {
@@ -124,6 +99,16 @@ void db_close(struct db *db); /* NULL is allowed; rolls back */
  * prepared again, and an in-memory database keeps its content. A locked file
  * returns UNAVAILABLE here; call again later. */
 enum status db_reopen(struct db *db, struct diag *diag) MUST_CHECK;
+
+/** Gives the connection its statements. The catalog is borrowed, and must be
+ * set before a statement is used by name. */
+void db_use_catalog(struct db *db, const struct catalog *catalog);
+const struct catalog *db_catalog(const struct db *db);
+/** A statement of the connection's catalog. */
+const struct db_sql *db_sql_of(const struct db *db, enum sql_statement name);
+/** The statement's own SQL, or the one that it names. */
+const struct db_sql *db_resolve(const struct db *db,
+                                struct db_statement statement);
 
 /** A connection that has no work for this long should be closed. */
 #define DB_IDLE_US INT64_C(5000000)
@@ -242,6 +227,10 @@ enum status db_commit_end(struct db *db, int64_t *failed_tag,
 /** Cannot fail: a connection that cannot roll back is dropped, and the next
  * call returns LOST. Without a transaction it does nothing. */
 void db_rollback(struct db *db);
+/** Commits if `status` is OK. Otherwise it rolls back and returns `status`,
+ * which may be that of a failed db_begin. */
+enum status db_end(struct db *db, enum status status,
+                   struct diag *diag) MUST_CHECK;
 bool db_in_transaction(const struct db *db);
 /** Fails the transaction as if a statement had, and returns diag->status. */
 enum status db_fail(struct db *db, struct diag *diag);
@@ -290,16 +279,14 @@ enum status db_release(struct db *db, struct diag *diag) MUST_CHECK;
 
 /** Runs one statement; `affected` may be NULL. The queue is sent first, in the
  * same round trip if there is a pipeline. */
-enum status db_execute(struct db *db, const struct db_sql *sql,
-                       const struct db_value *params, size_t nparams,
+enum status db_execute(struct db *db, struct db_statement statement,
                        int64_t *affected, struct diag *diag) MUST_CHECK;
 
 /** Sends the queue as db_execute does, and opens a result. On OK, the caller
  * must call db_rows_close, before closing the connection. Several results may
  * be open at once, and each ends with its transaction. Parameters are copied.
  */
-enum status db_query(struct db *db, const struct db_sql *sql,
-                     const struct db_value *params, size_t nparams,
+enum status db_query(struct db *db, struct db_statement statement,
                      struct db_rows **rows, struct diag *diag) MUST_CHECK;
 /**
  * Announces a db_query that will run after the next commit, outside a
@@ -308,8 +295,7 @@ enum status db_query(struct db *db, const struct db_sql *sql,
  * queries of rows that never change. The data that the parameters point to must
  * stay valid until the query.
  */
-void db_announce(struct db *db, const struct db_sql *sql,
-                 const struct db_value *params, size_t nparams);
+void db_announce(struct db *db, struct db_statement statement);
 /** Cancels all announcements; call it before freeing their parameters' data. No
  * transaction may be open. */
 void db_withdraw(struct db *db);
@@ -329,8 +315,7 @@ typedef enum status (*db_row_fn)(void *arg, struct db_rows *row,
                                  struct diag *diag);
 
 /** Runs a query and gives each of its rows to `fn`. */
-enum status db_rows_each(struct db *db, const struct db_sql *sql,
-                         const struct db_value *params, size_t nparams,
+enum status db_rows_each(struct db *db, struct db_statement statement,
                          db_row_fn fn, void *arg, struct diag *diag) MUST_CHECK;
 
 size_t db_columns(const struct db_rows *rows);
@@ -351,8 +336,7 @@ struct uuid db_get_uuid(struct db_rows *rows, size_t column);
 
 /** Runs a query that returns at most one row with one int64. *found is false if
  * there is no row or the value is NULL. */
-enum status db_query_int64(struct db *db, const struct db_sql *sql,
-                           const struct db_value *params, size_t nparams,
+enum status db_query_int64(struct db *db, struct db_statement statement,
                            int64_t *value, bool *found,
                            struct diag *diag) MUST_CHECK;
 
@@ -367,9 +351,11 @@ enum status db_query_int64(struct db *db, const struct db_sql *sql,
  * commits. A SELECT affects no rows, but with DB_SEES_EARLIER a host SELECT may
  * expect a number of result rows. `tag` is reported if the statement fails.
  */
-enum status db_queue(struct db *db, const struct db_sql *sql,
-                     const struct db_value *params, size_t nparams,
+enum status db_queue(struct db *db, struct db_statement statement,
                      int64_t expect, int64_t tag, struct diag *diag) MUST_CHECK;
+/** Like db_queue, for any number of rows and without a tag. */
+enum status db_write(struct db *db, struct db_statement statement,
+                     struct diag *diag) MUST_CHECK;
 
 /** What a column does in a bulk statement. */
 enum db_role {

@@ -65,7 +65,7 @@ enum status db_clock_queue(struct db *db, struct diag *diag)
         return STATUS_OK;
     sql = db_sql_make(text_of(db->driver->now_query), DB_HOST);
     sql.reads = true;
-    return db_queue_query(db, &sql, NULL, 0, take_time, db, -1, diag);
+    return db_queue_query(db, DB_BIND(&sql), take_time, db, -1, diag);
 }
 
 bool db_clock_known(const struct db *db, int64_t *now_us)

@@ -68,7 +68,7 @@ static enum status queue_text(struct db *db, const char *text,
 {
     const struct db_sql sql = db_sql_make(text_of(text), DB_HOST);
 
-    return db_queue(db, &sql, NULL, 0, DB_ANY_ROWS, -1, diag);
+    return db_write(db, DB_BIND(&sql), diag);
 }
 
 /* Where a commit need not be awaited, the server stops at the first error. */

@@ -29,7 +29,8 @@ struct db_pending_commit {
 struct db {
     const struct db_driver *driver;
     const struct db_dialect *dialect;
-    struct db_session *session; /* NULL while another handle has it */
+    struct db_session *session;    /* NULL while another handle has it */
+    const struct catalog *catalog; /* borrowed; may be NULL */
     int64_t busy_timeout;
     struct buffer url, url_shown;
     struct db_renewal renewal;

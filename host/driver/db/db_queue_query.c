@@ -4,11 +4,11 @@
 
 #include <assert.h>
 
-enum status db_queue_query(struct db *db, const struct db_sql *sql,
-                           const struct db_value *params, size_t nparams,
+enum status db_queue_query(struct db *db, struct db_statement statement,
                            db_row_fn fn, void *arg, int64_t tag,
                            struct diag *diag)
 {
+    const struct db_sql *sql = db_resolve(db, statement);
     const bool waits = db->driver->behind != NULL;
     enum status status;
 
@@ -18,14 +18,15 @@ enum status db_queue_query(struct db *db, const struct db_sql *sql,
     if (status != STATUS_OK)
         return status;
     if (!waits) {
-        status = db_rows_each(db, sql, params, nparams, fn, arg, diag);
+        status = db_rows_each(db, statement, fn, arg, diag);
         if (status != STATUS_OK && db->in_transaction)
             db->failed_tag = tag;
         return db_core_settle(db, status, diag);
     }
     if (!sql->reads)
         db_core_writes(db);
-    queue_statement(&db->queue, sql, params, nparams, DB_ANY_ROWS, tag);
+    queue_statement(&db->queue, sql, statement.params, statement.nparams,
+                    DB_ANY_ROWS, tag);
     db->queue.items[db->queue.count - 1].reader = (struct db_reader){db, fn,
                                                                      arg};
     return STATUS_OK;

@@ -19,8 +19,7 @@
  * until the queue is sent, or until db_rollback drops it, which it also does
  * outside a transaction.
  */
-enum status db_queue_query(struct db *db, const struct db_sql *sql,
-                           const struct db_value *params, size_t nparams,
+enum status db_queue_query(struct db *db, struct db_statement statement,
                            db_row_fn fn, void *arg, int64_t tag,
                            struct diag *diag) MUST_CHECK;
 

@@ -6,22 +6,24 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum status db_query(struct db *db, const struct db_sql *sql,
-                     const struct db_value *params, size_t nparams,
+enum status db_query(struct db *db, struct db_statement statement,
                      struct db_rows **rows, struct diag *diag)
 {
+    const struct db_sql *sql = db_resolve(db, statement);
     enum status status;
 
     *rows = NULL;
     diag = db_core_diag(db, diag);
     if (!db->in_transaction && db->queue.count == 0 &&
         db->driver->announced != NULL && db_core_ready(db, diag) == STATUS_OK)
-        *rows = db->driver->announced(db->session, sql, params, nparams);
+        *rows = db->driver->announced(db->session, sql, statement.params,
+                                      statement.nparams);
     if (*rows != NULL) {
         (*rows)->db = db;
         return STATUS_OK;
     }
-    status = db_core_run(db, sql, params, nparams, rows, NULL, diag);
+    status = db_core_run(db, sql, statement.params, statement.nparams, rows,
+                         NULL, diag);
     db->query_origin = sql->origin;
     db->unread = true;
     if (status == STATUS_OK)
@@ -29,11 +31,11 @@ enum status db_query(struct db *db, const struct db_sql *sql,
     return status;
 }
 
-void db_announce(struct db *db, const struct db_sql *sql,
-                 const struct db_value *params, size_t nparams)
+void db_announce(struct db *db, struct db_statement statement)
 {
     if (db->driver->announce != NULL && db->in_transaction && !db->doomed)
-        db->driver->announce(db->session, sql, params, nparams);
+        db->driver->announce(db->session, db_resolve(db, statement),
+                             statement.params, statement.nparams);
 }
 
 void db_withdraw(struct db *db)
@@ -172,13 +174,12 @@ void db_rows_close(struct db_rows *rows)
     rows->driver->rows_close(rows);
 }
 
-enum status db_rows_each(struct db *db, const struct db_sql *sql,
-                         const struct db_value *params, size_t nparams,
+enum status db_rows_each(struct db *db, struct db_statement statement,
                          db_row_fn fn, void *arg, struct diag *diag)
 {
     struct db_rows *rows;
     bool more = true;
-    enum status status = db_query(db, sql, params, nparams, &rows, diag);
+    enum status status = db_query(db, statement, &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -257,8 +258,7 @@ struct uuid db_get_uuid(struct db_rows *rows, size_t column)
     return rows->driver->get_uuid(rows, column);
 }
 
-enum status db_query_int64(struct db *db, const struct db_sql *sql,
-                           const struct db_value *params, size_t nparams,
+enum status db_query_int64(struct db *db, struct db_statement statement,
                            int64_t *value, bool *found, struct diag *diag)
 {
     struct db_rows *rows;
@@ -267,7 +267,7 @@ enum status db_query_int64(struct db *db, const struct db_sql *sql,
 
     *value = 0;
     *found = false;
-    status = db_query(db, sql, params, nparams, &rows, diag);
+    status = db_query(db, statement, &rows, diag);
     if (status != STATUS_OK)
         return status;
     status = db_next(rows, &more, diag);

@@ -53,7 +53,8 @@ enum status db_sets_each(struct db *db, const struct db_sql *sql,
             query = db_sql_make(buffer_text(&text), DB_HOST);
             query.large = true;
         }
-        status = db_rows_each(db, &query, all, members * width, fn, arg, diag);
+        status = db_rows_each(db, DB_BIND_N(&query, all, members * width), fn,
+                              arg, diag);
     }
     buffer_free(&text);
     mem_free(all);

@@ -1,4 +1,4 @@
-#include "driver/db/db.h"
+#include "driver/db/db_sql.h"
 
 #include "base/hash.h"
 

@@ -68,6 +68,14 @@ enum status db_begin_schema(struct db *db, struct diag *diag)
     return begin(db, BEGIN_SCHEMA, diag);
 }
 
+enum status db_end(struct db *db, enum status status, struct diag *diag)
+{
+    if (status == STATUS_OK)
+        return db_commit(db, NULL, diag);
+    db_rollback(db);
+    return status;
+}
+
 void db_rollback(struct db *db)
 {
     if (!db->in_transaction) {

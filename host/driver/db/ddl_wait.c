@@ -59,7 +59,8 @@ static enum status read_blockers(struct db *db, struct text ddl,
 
     if (status != STATUS_OK)
         return status;
-    status = db_rows_each(db, &sql, &param, 1, add_transaction, list, diag);
+    status = db_rows_each(db, DB_BIND(&sql, param), add_transaction, list,
+                          diag);
     if (status != STATUS_OK && status != STATUS_PERMANENT)
         return status;
     return db->in_transaction ? db_rollback_to(db, diag) : STATUS_OK;

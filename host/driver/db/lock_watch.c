@@ -96,7 +96,7 @@ static bool ask(struct lock_watch *watch, struct db *db, bool timed_out)
     if (caller == NULL || db_server_id(db) != watch->server)
         return false;
     pthread_mutex_unlock(&watch->mutex);
-    status = db_rows_each(db, &sql, &session, 1, describe, &holder, &why);
+    status = db_rows_each(db, DB_BIND(&sql, session), describe, &holder, &why);
     pthread_mutex_lock(&watch->mutex);
     found = holder.len > 0;
     /* The worker may have turned to another consumer meanwhile. */
@@ -196,8 +196,7 @@ static void *run(void *arg)
     return NULL;
 }
 
-struct lock_watch *lock_watch_open(const struct db *db,
-                                   const struct catalog *catalog)
+struct lock_watch *lock_watch_open(const struct db *db)
 {
     struct lock_watch *watch;
     pthread_condattr_t monotonic;
@@ -210,8 +209,7 @@ struct lock_watch *lock_watch_open(const struct db *db,
     *watch = (struct lock_watch){
         .renewal = db->renewal, .users = 1, .meter = db->meter};
     buffer_append_text(&watch->url, buffer_text(&db->url));
-    buffer_append_text(&watch->statement,
-                       catalog_sql(catalog, SQL_LOCK_HOLDER)->text);
+    buffer_append_text(&watch->statement, db_sql_of(db, SQL_LOCK_HOLDER)->text);
     pthread_mutex_init(&watch->mutex, NULL);
     pthread_condattr_init(&monotonic);
     pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);

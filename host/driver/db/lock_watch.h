@@ -11,15 +11,14 @@
 
 #include "base/buffer.h"
 #include "base/telemetry/meter.h"
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 
 struct lock_watch;
 
 /** `db` must have a meter, which outlives the watch. Returns NULL if the
  * database cannot name holders, or the thread cannot start. The other functions
  * accept NULL. */
-struct lock_watch *lock_watch_open(const struct db *db,
-                                   const struct catalog *catalog);
+struct lock_watch *lock_watch_open(const struct db *db);
 void lock_watch_close(struct lock_watch *watch);
 
 /** Call it after `db` has reconnected. */

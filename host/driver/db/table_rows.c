@@ -105,9 +105,10 @@ static enum status run(struct db *db, struct text text,
 
     sql.large = reading != NULL;
     if (status == STATUS_OK && reading != NULL)
-        status = db_rows_each(db, &sql, params, count, take_row, reading, diag);
+        status = db_rows_each(db, DB_BIND_N(&sql, params, count), take_row,
+                              reading, diag);
     else if (status == STATUS_OK)
-        status = db_execute(db, &sql, params, count, NULL, diag);
+        status = db_execute(db, DB_BIND_N(&sql, params, count), NULL, diag);
     buffer_free(&native);
     return status;
 }

@@ -93,9 +93,8 @@ static enum status read_doubt(const struct consumer *c, struct doubt *doubt,
         db_string(APPLIER_ALIAS_PREFIX), db_string(IN_DOUBT_PATTERN)};
 
     *doubt = (struct doubt){.blocker = INT64_MAX};
-    return db_rows_each(c->env->db,
-                        catalog_sql(c->env->catalog, SQL_ALIAS_BLOCKER), params,
-                        4, take_doubt, doubt, diag);
+    return db_rows_each(c->env->db, DB_BIND_ALL(SQL_ALIAS_BLOCKER, params),
+                        take_doubt, doubt, diag);
 }
 
 /* Sets batch.blocker as read_doubt would. That query reads all parked rows, but
@@ -189,10 +188,9 @@ enum status alias_release(struct consumer *c, bool *any, struct diag *diag)
     *any = true;
     c->retries.drain.phase = DRAIN_IGNORES;
     return db_execute(
-        c->env->db, catalog_sql(c->env->catalog, SQL_ALIAS_RELEASE),
-        (struct db_value[]){
-            db_string(c->row.id), db_string(c->source),
+        c->env->db,
+        SQL(ALIAS_RELEASE, db_string(c->row.id), db_string(c->source),
             db_string(IN_DOUBT_PATTERN),
-            db_integer(upto < doubt.blocker ? upto : doubt.blocker)},
-        4, NULL, diag);
+            db_integer(upto < doubt.blocker ? upto : doubt.blocker)),
+        NULL, diag);
 }

@@ -79,8 +79,7 @@ static enum status read_ends(struct consumer *c, bool waits, struct diag *diag)
         if (s == c)
             continue;
         if (topic_table_source(s->source) == NULL)
-            status = high_water_mark_read(c->env->db, c->env->catalog,
-                                          s->source, &mark, diag);
+            status = high_water_mark_read(c->env->db, s->source, &mark, diag);
         if (status == STATUS_OK && (!waits || mark.end < s->sources.awaited))
             s->sources.awaited = mark.end;
     }

@@ -174,7 +174,7 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
                                      c->batch.entries, c->batch.nentries,
                                      &c->arena, diag);
     for (size_t i = 0; status == STATUS_OK && i < c->batch.nskipping; i++)
-        status = skips_record(env->db, env->catalog, c->row.id, c->source,
+        status = skips_record(env->db, c->row.id, c->source,
                               &c->batch.skipping[i], diag);
     for (size_t i = 0; i < c->batch.nentries; i++)
         halt |= c->batch.entries[i].status == UNDELIVERED_HALTED;
@@ -183,17 +183,16 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
     c->batch.halts = true;
     c->row.state = CONSUMER_HALTED;
     c->row.halt_reason = HALT_APPLY_ERROR;
-    return registry_set_state(env->db, env->catalog, &c->row, CONSUMER_HALTED,
+    return registry_set_state(env->db, &c->row, CONSUMER_HALTED,
                               HALT_APPLY_ERROR, clock_now(env->clock), diag);
 }
 
 enum status entries_fence_others(const struct consumer *c, struct diag *diag)
 {
     const struct text self = text_of(c->env->instance);
-    const struct db_value params[] = {
-        db_string(c->name.type), db_string(c->name.name), db_texts(&self, 1)};
 
-    return db_queue(c->env->db,
-                    catalog_sql(c->env->catalog, SQL_OWNERSHIP_FENCE), params,
-                    3, DB_ANY_ROWS, -1, diag);
+    return db_write(c->env->db,
+                    SQL(OWNERSHIP_FENCE, db_string(c->name.type),
+                        db_string(c->name.name), db_texts(&self, 1)),
+                    diag);
 }

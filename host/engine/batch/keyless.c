@@ -94,9 +94,8 @@ enum status keyless_align(struct consumer *c, const struct undelivered_row *due,
     *changed = false;
     if (npositions == 0)
         return STATUS_OK;
-    status = undelivered_keyless(env->db, env->catalog, c->row.id, c->source,
-                                 positions, npositions, &c->arena, &rows,
-                                 &nrows, diag);
+    status = undelivered_keyless(env->db, c->row.id, c->source, positions,
+                                 npositions, &c->arena, &rows, &nrows, diag);
     if (status != STATUS_OK)
         return status;
     differ = arena_alloc(&c->arena, nrows * sizeof(*differ));
@@ -157,9 +156,9 @@ enum status keyless_hold(struct consumer *c, const struct undelivered_row *row,
 
     if (c->held_known && undelivered_keys_held(&c->held, key) == KEY_FREE)
         return STATUS_OK;
-    status = db_rows_each(
-        c->env->db, catalog_sql(c->env->catalog, SQL_UNDELIVERED_KEY_ROWS),
-        params, 4, take_earlier, &e, diag);
+    status = db_rows_each(c->env->db,
+                          DB_BIND_ALL(SQL_UNDELIVERED_KEY_ROWS, params),
+                          take_earlier, &e, diag);
     if (status == STATUS_OK && e.hold != KEY_FREE)
         undelivered_keys_hold(&c->batch.newly, key, e.hold);
     return status;

@@ -186,9 +186,8 @@ static enum status find(struct consumer *c, struct text alias,
     if (p->sought.count <= s->aliases.count / SEARCH_COST)
         return search(c, alias, diag);
     p->loaded = true;
-    return db_rows_each(c->env->db,
-                        catalog_sql(c->env->catalog, SQL_ALIAS_PARKED), params,
-                        2, take_row, c, diag);
+    return db_rows_each(c->env->db, DB_BIND_ALL(SQL_ALIAS_PARKED, params),
+                        take_row, c, diag);
 }
 
 enum status parked_last(struct consumer *c, struct text alias,
@@ -483,7 +482,7 @@ enum status parked_record(struct consumer *c, struct diag *diag)
             left[nleft++] = (struct undelivered_moved){item->id, item->unit.key,
                                                        item->unit.partition};
     }
-    status = undelivered_delete(env->db, env->catalog, gone, ngone, diag);
+    status = undelivered_delete(env->db, gone, ngone, diag);
     if (status != STATUS_OK)
         return status;
     return undelivered_move(env->db, env->names, left, nleft, &c->arena, diag);

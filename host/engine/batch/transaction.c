@@ -51,9 +51,9 @@ static enum status begin(struct consumer *c, const struct poll *only,
            (size_t)stored.partitions * sizeof(*stored.position));
     status = db_lock_wait(env->db, wait, diag);
     if (status == STATUS_OK)
-        status = checkpoint_take(
-            env->db, env->catalog, c->row.id, c->source, &leases, env->instance,
-            consumer_undelivered_after(c), &stored, lock, &lost, diag);
+        status = checkpoint_take(env->db, c->row.id, c->source, &leases,
+                                 env->instance, consumer_undelivered_after(c),
+                                 &stored, lock, &lost, diag);
     if (status == STATUS_OK && lost >= 0 && lock->interrupted)
         status = diag_set(
             diag, STATUS_FENCED,

@@ -113,8 +113,7 @@ static enum status renew_ids(struct consumer *c, const struct unit **units,
     if (ids->epoch != c->row.epoch) {
         struct state_table state;
 
-        status = state_table_open(&state, c->env->db, c->env->catalog,
-                                  c->env->names, diag);
+        status = state_table_open(&state, c->env->db, c->env->names, diag);
         if (status == STATUS_OK)
             status = renewed_ids_read(ids, &state, &c->row, c->source, diag);
     }

@@ -78,9 +78,8 @@ static enum status complete(struct consumer *c, struct diag *diag)
     while (index->count > 0 &&
            index->items[index->count - 1].position >= index->unread)
         index->count--;
-    status = db_rows_each(c->env->db,
-                          catalog_sql(c->env->catalog, SQL_ALIAS_INDEX), params,
-                          3, take_item, index, diag);
+    status = db_rows_each(c->env->db, DB_BIND_ALL(SQL_ALIAS_INDEX, params),
+                          take_item, index, diag);
     if (status == STATUS_OK)
         index->unread = INT64_MAX;
     return status;
@@ -181,9 +180,8 @@ enum status alias_index_find(struct consumer *c, struct text alias,
     if (alias.data != NULL || count * LOOKUP_COST <= c->aliases.count)
         status = look_up(c, &search, count, diag);
     else
-        status = db_rows_each(c->env->db,
-                              catalog_sql(c->env->catalog, SQL_ALIAS_RIVALS),
-                              params, 3, take_scanned, &search, diag);
+        status = db_rows_each(c->env->db, DB_BIND_ALL(SQL_ALIAS_RIVALS, params),
+                              take_scanned, &search, diag);
     if (rows->count > 1)
         qsort(rows->items, rows->count, sizeof(*rows->items), by_position);
     return status;

@@ -29,7 +29,6 @@ struct pending_commit; /* engine/batch/pending_commit.h */
 struct consumer_env {
     const char *instance; /* owner of the leases; NULL in a subcommand */
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     struct topics topics;
     struct uuid_source *ids;

@@ -12,9 +12,8 @@ static enum status set_state(struct consumer *c, enum consumer_state state,
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
-    enum status status = checkpoint_lock(env->db, env->catalog, c->row.id,
-                                         c->source, &c->checkpoints.stored,
-                                         &lock, diag);
+    enum status status = checkpoint_lock(env->db, c->row.id, c->source,
+                                         &c->checkpoints.stored, &lock, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -24,7 +23,7 @@ static enum status set_state(struct consumer *c, enum consumer_state state,
                         c->name.type, c->name.name);
     c->row.state = state;
     c->row.halt_reason = reason;
-    return registry_set_state(env->db, env->catalog, &c->row, state, reason,
+    return registry_set_state(env->db, &c->row, state, reason,
                               clock_now(env->clock), diag);
 }
 
@@ -62,7 +61,7 @@ enum status declared_check(struct consumer *c, bool starting,
     outcome->change = fingerprint_compare(registry_fingerprint(&c->row),
                                           c->declaration.fingerprint);
     if (outcome->change.verdict == FINGERPRINT_NEW)
-        return registry_fingerprint_accept(env->db, env->catalog, &c->row,
+        return registry_fingerprint_accept(env->db, &c->row,
                                            c->declaration.fingerprint, diag);
     if (c->row.state != CONSUMER_RUNNING && !(halted && starting))
         return STATUS_OK;
@@ -73,7 +72,7 @@ enum status declared_check(struct consumer *c, bool starting,
         .accepted = c->declaration.takes_over});
     c->declaration.asks_rebuild = outcome->kind == DECLARED_REBUILDING;
     if (outcome->kind == DECLARED_ACCEPTED)
-        return registry_fingerprint_accept(env->db, env->catalog, &c->row,
+        return registry_fingerprint_accept(env->db, &c->row,
                                            c->declaration.fingerprint, diag);
     if (outcome->kind == DECLARED_RELEASED)
         return set_state(c, CONSUMER_RUNNING, HALT_NONE, diag);
@@ -115,7 +114,7 @@ enum status declared_owns(struct consumer *c, struct diag *diag)
 
     if (env->instance == NULL || env->deploying)
         return STATUS_OK;
-    status = owner_read(env->db, env->catalog, &c->name, &owner, diag);
+    status = owner_read(env->db, &c->name, &owner, diag);
     if (status != STATUS_OK)
         return status;
     c->declaration.superseded = !owner_allows(&owner, c->declaration.version) ||
@@ -209,7 +208,7 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    status = registry_read(env->db, env->catalog, &c->name, &row, diag);
+    status = registry_read(env->db, &c->name, &row, diag);
     if (status == STATUS_OK && row.epoch > 0 && strcmp(row.id, c->row.id) != 0)
         status = diag_set(diag, STATUS_FENCED,
                           "a side-by-side rebuild replaced this version");
@@ -236,12 +235,9 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
         c->row = row;
         status = declared_check(c, false, &outcome, diag);
     }
-    if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
-    if (status != STATUS_OK) {
-        db_rollback(env->db);
+    status = db_end(env->db, status, diag);
+    if (status != STATUS_OK)
         return status;
-    }
     declared_log(c, &outcome);
     c->declaration.unchecked = false;
     return STATUS_OK;

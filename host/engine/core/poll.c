@@ -120,8 +120,8 @@ static enum status skip_archived(struct consumer *c, enum status status,
 {
     if (status != STATUS_OK)
         return status;
-    return archived_streams_skip(c->env->db, c->env->catalog,
-                                 c->replay.archived_through, &c->page, diag);
+    return archived_streams_skip(c->env->db, c->replay.archived_through,
+                                 &c->page, diag);
 }
 
 static enum status read_shared(struct consumer *c,

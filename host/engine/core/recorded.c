@@ -19,10 +19,9 @@ enum status recorded_read(struct consumer *c, const struct poll *poll,
                           int64_t upto, struct recorded *recorded,
                           struct diag *diag)
 {
-    return undelivered_recorded(c->env->db, c->env->catalog, c->row.id,
-                                c->source, lowest_stored(c, poll), upto,
-                                &c->arena, &recorded->rows, &recorded->count,
-                                diag);
+    return undelivered_recorded(c->env->db, c->row.id, c->source,
+                                lowest_stored(c, poll), upto, &c->arena,
+                                &recorded->rows, &recorded->count, diag);
 }
 
 static bool page_meets(const struct consumer *c, int64_t position)

@@ -47,8 +47,8 @@ enum status sources_read_replay(const struct consumer *c,
     for (size_t i = 0; status == STATUS_OK && i < c->sources.count; i++) {
         struct checkpoint_lock lock = {.epoch = 0};
 
-        status = checkpoint_read(c->env->db, c->env->catalog, c->row.id,
-                                 c->sources.names[i], &stored, &lock, diag);
+        status = checkpoint_read(c->env->db, c->row.id, c->sources.names[i],
+                                 &stored, &lock, diag);
         replay->incomplete |= lock.incomplete;
         if (lock.replay_through != CHECKPOINT_NONE)
             add_replay(replay, &stored, lock.replay_through);

@@ -36,13 +36,12 @@ enum status stand_in_wait(struct consumer *c, struct diag *diag)
 static enum status leave_to_one(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    const struct db_value params[] = {db_string(c->name.type),
-                                      db_string(c->name.name),
-                                      db_string(env->instance)};
     int64_t one;
     bool other = false;
     enum status status = db_query_int64(
-        env->db, catalog_sql(env->catalog, SQL_MEMBER_PRECEDES), params, 3,
+        env->db,
+        SQL(MEMBER_PRECEDES, db_string(c->name.type), db_string(c->name.name),
+            db_string(env->instance)),
         &one, &other, diag);
 
     if (status != STATUS_OK || !other)
@@ -72,8 +71,7 @@ enum status stand_in_load(struct consumer *c, const struct owner *owner,
                                                    s->count > 0};
     if (!owner->is_stand_in && !owner->is_reserved)
         return STATUS_OK;
-    status = state_table_open(&state, c->env->db, c->env->catalog,
-                              c->env->names, diag);
+    status = state_table_open(&state, c->env->db, c->env->names, diag);
     if (status == STATUS_OK)
         status = owner_awaited_read(&state, owner, &s->arena, &all.awaited,
                                     diag);

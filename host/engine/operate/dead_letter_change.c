@@ -8,7 +8,7 @@
 #include <string.h>
 
 /* Runs one statement for all rows of the dead letters. */
-static enum status change_rows(struct db *db, const struct db_sql *sql,
+static enum status change_rows(struct db *db, enum sql_statement sql,
                                const struct letters *letters,
                                struct arena *arena, int64_t *affected,
                                struct diag *diag)
@@ -26,7 +26,7 @@ static enum status change_rows(struct db *db, const struct db_sql *sql,
     for (size_t i = 0; i < letters->count; i++)
         done = dead_letter_ids(&letters->items[i], ids, done);
     param = db_texts(ids, count);
-    return db_execute(db, sql, &param, 1, affected, diag);
+    return db_execute(db, DB_BIND(sql, param), affected, diag);
 }
 
 enum status dead_letters_retry(const struct operate_env *env,
@@ -37,8 +37,8 @@ enum status dead_letters_retry(const struct operate_env *env,
 
     if (env->selection.dry_run)
         return STATUS_OK;
-    return change_rows(env->db, catalog_sql(env->catalog, SQL_LETTERS_RETRY),
-                       letters, arena, &affected, diag);
+    return change_rows(env->db, SQL_LETTERS_RETRY, letters, arena, &affected,
+                       diag);
 }
 
 /* Records the skips. A message with unknown keys has a row in each partition,
@@ -87,8 +87,8 @@ static enum status delete_positions(const struct operate_env *env,
     for (size_t i = 0; i < letters->count; i++)
         positions[i] = letters->items[i].position;
     status = db_execute(env->db,
-                        catalog_sql(env->catalog, SQL_LETTERS_DELETE_POSITIONS),
-                        params, 3, &affected, diag);
+                        DB_BIND_ALL(SQL_LETTERS_DELETE_POSITIONS, params),
+                        &affected, diag);
     *deleted += affected;
     return status;
 }
@@ -120,8 +120,8 @@ static enum status check_skippable(const struct operate_env *env,
         read_model_topic_projection(letter->source) == NULL ||
         is_declared_plain(env, letter))
         return STATUS_OK;
-    status = compaction_hold_exists(env->db, env->catalog, letter->consumer_id,
-                                    &retracts, diag);
+    status = compaction_hold_exists(env->db, letter->consumer_id, &retracts,
+                                    diag);
     if (status != STATUS_OK || !retracts)
         return status;
     return diag_set(diag, STATUS_REFUSED,
@@ -150,9 +150,8 @@ enum status dead_letters_skip(const struct operate_env *env,
         return status;
     status = record_skips(env, letters, every_key, arena, diag);
     if (status == STATUS_OK)
-        status = change_rows(env->db,
-                             catalog_sql(env->catalog, SQL_UNDELIVERED_DELETE),
-                             letters, arena, deleted, diag);
+        status = change_rows(env->db, SQL_UNDELIVERED_DELETE, letters, arena,
+                             deleted, diag);
     if (status == STATUS_OK && every_key)
         status = delete_positions(env, letters, arena, deleted, diag);
     return status;

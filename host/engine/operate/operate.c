@@ -68,9 +68,9 @@ static enum status set_state(struct operation *op,
                              const struct operate_result *result,
                              struct diag *diag)
 {
-    return registry_set_state(op->env->db, op->env->catalog, &op->row,
-                              result->after, result->reason_after,
-                              clock_now(op->env->clock), diag);
+    return registry_set_state(op->env->db, &op->row, result->after,
+                              result->reason_after, clock_now(op->env->clock),
+                              diag);
 }
 
 /* --- pause ---------------------------------------------------------------- */
@@ -166,12 +166,11 @@ static enum status settle_page(struct operation *op, struct resume *resume,
         .through = INT64_MAX,
     };
     struct letters letters;
-    enum status status = dead_letter_span_cut(env->db, env->catalog, &span,
-                                              filter.status,
+    enum status status = dead_letter_span_cut(env->db, &span, filter.status,
                                               SIZE(OPERATION_ROWS), diag);
 
     if (status == STATUS_OK)
-        status = dead_letter_span_read(env->db, env->catalog, &filter, &span,
+        status = dead_letter_span_read(env->db, &filter, &span,
                                        DEAD_LETTER_BARE, &op->arena, &letters,
                                        diag);
     if (status == STATUS_OK)
@@ -221,7 +220,7 @@ static enum status read_start(const struct operate_env *env, const char *topic,
     enum status status;
 
     if (topic_table_source(topic) == NULL)
-        return high_water_mark_read(env->db, env->catalog, topic, mark, diag);
+        return high_water_mark_read(env->db, topic, mark, diag);
     status = source_store_read(env->db, env->names, topic, &stored, diag);
     mark->start = stored.start;
     *sparse = stored.origin == 0;
@@ -242,14 +241,14 @@ static enum status accept_archived(struct operation *op,
     for (size_t i = 0; env->declared != NULL && env->declared[i] != NULL; i++)
         if (strcmp(env->declared[i], op->name) == 0)
             filter = env->store_filters[i];
-    status = archived_replay_read(env->db, env->catalog, op->row.id, &filter,
-                                  &through, &missing, NULL, diag);
+    status = archived_replay_read(env->db, op->row.id, &filter, &through,
+                                  &missing, NULL, diag);
     if (status != STATUS_OK || !missing)
         return status;
     if (through > result->incomplete_through)
         result->incomplete_through = through;
-    return archived_replay_flag(env->db, env->catalog, op->row.id,
-                                TOPIC_EVENT_STORE, through, diag);
+    return archived_replay_flag(env->db, op->row.id, TOPIC_EVENT_STORE, through,
+                                diag);
 }
 
 /* Moves checkpoints that lie in missing history to the end of the gap, and
@@ -274,13 +273,12 @@ static enum status accept_gaps(struct operation *op,
                                           db_string(source->name),
                                           db_integer(mark.start)};
 
-        status = sparse
-                     ? archived_replay_flag(env->db, env->catalog, op->row.id,
-                                            source->name, mark.start, diag)
-                     : db_execute(
-                           env->db,
-                           catalog_sql(env->catalog, SQL_CHECKPOINT_ACCEPT_GAP),
-                           params, 3, NULL, diag);
+        status = sparse ? archived_replay_flag(env->db, op->row.id,
+                                               source->name, mark.start, diag)
+                        : db_execute(
+                              env->db,
+                              DB_BIND_ALL(SQL_CHECKPOINT_ACCEPT_GAP, params),
+                              NULL, diag);
         if (mark.start > result->incomplete_through)
             result->incomplete_through = mark.start;
     }
@@ -323,8 +321,8 @@ static enum status accept_declaration(struct operation *op,
     if (status != STATUS_OK)
         return status;
     result->declaration_accepted = true;
-    return registry_fingerprint_accept(op->env->db, op->env->catalog, &op->row,
-                                       fingerprint, diag);
+    return registry_fingerprint_accept(op->env->db, &op->row, fingerprint,
+                                       diag);
 }
 
 static enum operator_action resume_action(const struct operate_resume *how)
@@ -426,10 +424,9 @@ static enum status remove_rows(struct operation *op, enum sql_statement which,
                                const char *source, int64_t *count,
                                struct diag *diag)
 {
-    const struct db_value params[] = {db_string(op->row.id), db_string(source)};
-
-    return db_execute(op->env->db, catalog_sql(op->env->catalog, which), params,
-                      2, count, diag);
+    return db_execute(op->env->db,
+                      DB_BIND(which, db_string(op->row.id), db_string(source)),
+                      count, diag);
 }
 
 /* Deletes the consumer's leases and row. Leases are locked last, as in other
@@ -439,16 +436,13 @@ static enum status remove_consumer(struct operation *op, struct diag *diag)
     const struct db_value name[] = {db_string(op->type), db_string(op->name)};
     const struct db_value id = db_string(op->row.id);
     enum status status = db_execute(
-        op->env->db, catalog_sql(op->env->catalog, SQL_UNSUBSCRIBE_LEASES),
-        name, 2, NULL, diag);
+        op->env->db, DB_BIND_ALL(SQL_UNSUBSCRIBE_LEASES, name), NULL, diag);
 
     if (status == STATUS_OK)
-        status = owner_forget(op->env->db, op->env->catalog, op->row.id, diag);
+        status = owner_forget(op->env->db, op->row.id, diag);
     if (status != STATUS_OK)
         return status;
-    return db_execute(op->env->db,
-                      catalog_sql(op->env->catalog, SQL_UNSUBSCRIBE_CONSUMER),
-                      &id, 1, NULL, diag);
+    return db_execute(op->env->db, SQL(UNSUBSCRIBE_CONSUMER, id), NULL, diag);
 }
 
 /* Deletes in the order that the foreign keys require. */
@@ -459,8 +453,8 @@ static enum status remove_all(struct operation *op, const char *source,
                                      &result->skipped, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
-        const struct hole_owner owner = {op->env->db, op->env->catalog, NULL,
-                                         op->row.id, op->sources[i].name};
+        const struct hole_owner owner = {op->env->db, NULL, op->row.id,
+                                         op->sources[i].name};
 
         if (source == NULL || strcmp(source, owner.source) == 0)
             status = holes_clear(&owner, INT64_MAX, diag);
@@ -488,7 +482,7 @@ static enum status note_former(struct operation *op, struct diag *diag)
         return STATUS_OK;
     status = db_savepoint(db, diag);
     if (status == STATUS_OK)
-        status = former_write(db, op->env->catalog, op->name, op->name, diag);
+        status = former_write(db, op->name, op->name, diag);
     if (status == STATUS_PERMANENT)
         return db_rollback_to(db, diag);
     return status == STATUS_OK ? db_release(db, diag) : status;
@@ -504,11 +498,10 @@ static enum status note_state(struct operation *op, const char *source,
     enum status status;
 
     if (is_projection && gone)
-        return lost_history_move(&(struct lost_history){NULL, env->db,
-                                                        env->catalog,
-                                                        env->names, op->name},
-                                 NULL, diag);
-    status = state_table_open(&state, env->db, env->catalog, env->names, diag);
+        return lost_history_move(
+            &(struct lost_history){NULL, env->db, env->names, op->name}, NULL,
+            diag);
+    status = state_table_open(&state, env->db, env->names, diag);
     if (status != STATUS_OK)
         return status;
     if (is_projection)
@@ -538,8 +531,7 @@ static enum status find_unread(struct operation *op, const char *source,
         if (read_model_topic_projection(name) == NULL ||
             (source != NULL && strcmp(source, name) != 0))
             continue;
-        status = compaction_slowest(op->env->db, op->env->catalog,
-                                    text_of(name), &reader, diag);
+        status = compaction_slowest(op->env->db, text_of(name), &reader, diag);
         if (status == STATUS_OK && !reader.found)
             result->unread = arena_string(&result->arena, text_of(name));
         compaction_holder_free(&reader);

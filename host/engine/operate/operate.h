@@ -24,7 +24,6 @@ struct event_filter; /* store/topic/event_page.h */
 /** All pointers are borrowed. */
 struct operate_env {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     const struct clock *clock;
     bool notify; /* notify waiting hosts of a change */

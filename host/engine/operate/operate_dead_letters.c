@@ -48,8 +48,8 @@ static enum status list(struct operation *op, void *arg, struct diag *diag)
     }
     if (status != STATUS_OK)
         return status;
-    return dead_letters_read(op->env->db, op->env->catalog, &l->filter,
-                             l->limit, l->detail, l->arena, l->letters, diag);
+    return dead_letters_read(op->env->db, &l->filter, l->limit, l->detail,
+                             l->arena, l->letters, diag);
 }
 
 enum status operate_list(const struct operate_env *env, const char *consumer,
@@ -119,9 +119,8 @@ static enum status find_parts(struct operation *op, void *arg,
             return status;
         param = db_string(op->row.id);
     }
-    return db_rows_each(op->env->db,
-                        catalog_sql(op->env->catalog, SQL_LETTERS_CONSUMERS),
-                        &param, 1, take_part, change, diag);
+    return db_rows_each(op->env->db, SQL(LETTERS_CONSUMERS, param), take_part,
+                        change, diag);
 }
 
 /* --- retry and delete ----------------------------------------------------- */
@@ -168,12 +167,12 @@ static enum status read_page(struct operation *op, struct page *page,
 {
     const struct operate_env *env = op->env;
     size_t kept = 0;
-    enum status status = dead_letter_span_cut(
-        env->db, env->catalog, &page->span, NULL, SIZE(OPERATION_ROWS), diag);
+    enum status status = dead_letter_span_cut(env->db, &page->span, NULL,
+                                              SIZE(OPERATION_ROWS), diag);
 
     if (status == STATUS_OK)
         status = dead_letter_span_read(
-            env->db, env->catalog, &page->change->filter, &page->span,
+            env->db, &page->change->filter, &page->span,
             env->selection.dry_run ? DEAD_LETTER_TYPE : DEAD_LETTER_BARE,
             &op->arena, letters, diag);
     if (status != STATUS_OK)
@@ -191,8 +190,7 @@ static enum status read_state(struct operation *op, struct page *page,
     const struct consumer_name name = {page->consumer->type,
                                        page->consumer->name};
     struct consumer_row row;
-    enum status status = registry_read(op->env->db, op->env->catalog, &name,
-                                       &row, diag);
+    enum status status = registry_read(op->env->db, &name, &row, diag);
 
     page->counted.state = row.state;
     page->counted.halt_reason = row.halt_reason;

@@ -28,8 +28,8 @@ static enum status count(const struct operate_env *env,
 
     *count = 0;
     bind(filter, params);
-    return db_query_int64(env->db, catalog_sql(env->catalog, statement), params,
-                          FILTER_PARAMS, count, &found, diag);
+    return db_query_int64(env->db, DB_BIND_N(statement, params, FILTER_PARAMS),
+                          count, &found, diag);
 }
 
 enum status operate_deadlines_count(const struct operate_env *env,
@@ -111,9 +111,9 @@ static enum status read_list(struct operation *op, void *arg, struct diag *diag)
                                     ? db_timestamp(l->filter->after_due)
                                     : db_null();
     params[FILTER_PARAMS + 2] = db_string(l->filter->after_id);
-    status = db_rows_each(op->env->db,
-                          catalog_sql(op->env->catalog, SQL_DEADLINES_LIST),
-                          params, FILTER_PARAMS + 3, take_row, l, diag);
+    status = db_rows_each(
+        op->env->db, DB_BIND_N(SQL_DEADLINES_LIST, params, FILTER_PARAMS + 3),
+        take_row, l, diag);
     if (status != STATUS_OK)
         return status;
     return count(op->env, SQL_DEADLINES_COUNT, l->filter, &l->list->total,

@@ -58,9 +58,7 @@ static enum status search(struct operation *op, const char *consumer,
     const struct operate_env *env = op->env;
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(
-        env->db, catalog_sql(env->catalog, SQL_STATUS_CONSUMERS), NULL, 0,
-        &rows, diag);
+    enum status status = db_query(env->db, SQL(STATUS_CONSUMERS), &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -163,12 +161,10 @@ static void note_position(struct operation *op, struct text source,
 enum status operation_lock(struct operation *op, const char *consumer_id,
                            struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id)};
     struct db_rows *rows;
     bool more = false;
     enum status status = db_query(
-        op->env->db, catalog_sql(op->env->catalog, SQL_OPERATE_LOCK), params, 1,
-        &rows, diag);
+        op->env->db, SQL(OPERATE_LOCK, db_string(consumer_id)), &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -195,8 +191,7 @@ static enum status find_and_lock(struct operation *op, const char *consumer,
     /* Read the row again: it may have changed during the wait for the lock. */
     const struct consumer_name name = {op->type, op->name};
 
-    status = registry_read(op->env->db, op->env->catalog, &name, &op->row,
-                           diag);
+    status = registry_read(op->env->db, &name, &op->row, diag);
     if (status == STATUS_OK && !op->row.exists)
         status = diag_set(diag, STATUS_CONFLICT,
                           "%s '%s' was unsubscribed concurrently", op->type,
@@ -217,7 +212,7 @@ static enum status run_once(struct operation *op, const char *consumer,
     if (status == STATUS_OK)
         status = fn(op, arg, diag);
     if (status == STATUS_OK && op->env->notify)
-        status = notify_send(db, op->env->catalog, diag);
+        status = notify_send(db, diag);
     if (status == STATUS_OK) {
         status = db_commit(db, NULL, diag);
         if (status == STATUS_LOST)

@@ -42,8 +42,9 @@ static enum status find_last(struct operation *op, void *arg, struct diag *diag)
     const struct operation_walk *walk = page->walk;
 
     memcpy(page->last, ID_NONE, sizeof(page->last));
-    return db_rows_each(op->env->db, catalog_sql(op->env->catalog, walk->last),
-                        walk->find, walk->nfind, take_id, page->last, diag);
+    return db_rows_each(op->env->db,
+                        DB_BIND_N(walk->last, walk->find, walk->nfind), take_id,
+                        page->last, diag);
 }
 
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
@@ -82,8 +83,8 @@ static enum status read_page(struct operation *op, struct page *page,
     page->ids = NULL;
     page->nids = 0;
     status = db_rows_each(op->env->db,
-                          catalog_sql(op->env->catalog, walk->page), params,
-                          walk->nfind + 3, take_row, page, diag);
+                          DB_BIND_N(walk->page, params, walk->nfind + 3),
+                          take_row, page, diag);
     if (page->rows < SIZE(OPERATION_ROWS))
         memcpy(page->through, page->last, sizeof(page->through));
     return status;
@@ -106,8 +107,9 @@ static enum status change_page(struct operation *op, void *arg,
     params[walk->nvalues + 1] = db_string(page->through);
     params[walk->nvalues + 2] = db_boolean(all);
     params[walk->nvalues + 3] = db_texts(page->ids, all ? 0 : page->nids);
-    return db_execute(op->env->db, catalog_sql(op->env->catalog, walk->change),
-                      params, walk->nvalues + 4, &page->changed, diag);
+    return db_execute(op->env->db,
+                      DB_BIND_N(walk->change, params, walk->nvalues + 4),
+                      &page->changed, diag);
 }
 
 enum status operation_walk_run(const struct operate_env *env,

@@ -63,11 +63,9 @@ static enum status read_bounds(const struct operate_env *env, struct seek *s,
 
     if (source != NULL)
         source_close(source);
-    status = topic_mark_poll(o->topics, env->db, env->catalog, o->source,
-                             &s->readable, diag);
+    status = topic_mark_poll(o->topics, env->db, o->source, &s->readable, diag);
     if (status == STATUS_OK)
-        status = topic_mark_read(o->topics, env->db, env->catalog, o->source,
-                                 &mark, diag);
+        status = topic_mark_read(o->topics, env->db, o->source, &mark, diag);
     s->start = mark.start;
     if (source != NULL)
         s->source = *source_last_state(source);
@@ -81,12 +79,12 @@ static enum status read_stopped(struct operation *op, struct seek *s,
 {
     const struct operate_env *env = op->env;
     struct checkpoint_lock lock = {.epoch = 0};
-    enum status status = registry_read(env->db, env->catalog, &s->order->name,
-                                       &op->row, diag);
+    enum status status = registry_read(env->db, &s->order->name, &op->row,
+                                       diag);
 
     if (status == STATUS_OK && op->row.exists)
-        status = checkpoint_read(env->db, env->catalog, op->row.id,
-                                 s->order->source, checkpoints, &lock, diag);
+        status = checkpoint_read(env->db, op->row.id, s->order->source,
+                                 checkpoints, &lock, diag);
     if (status == STATUS_REFUSED || (status == STATUS_OK && !op->row.exists))
         return refuse(s,
                       "has no position in this topic, because no host has run "
@@ -110,15 +108,14 @@ static enum status check_archives(struct operation *op, const struct seek *s,
                                   bool locks, struct diag *diag)
 {
     const struct seek_order *o = s->order;
-    struct archived_streams archived = {
-        .db = op->env->db, .catalog = op->env->catalog, .arena = &op->arena};
+    struct archived_streams archived = {.db = op->env->db, .arena = &op->arena};
     struct buffer files = BUFFER_EMPTY;
     enum status status = STATUS_OK;
 
     if (!goes_back(s) || strcmp(o->source, TOPIC_EVENT_STORE) != 0)
         return STATUS_OK;
     if (locks)
-        status = archived_streams_hold(archived.db, archived.catalog, diag);
+        status = archived_streams_hold(archived.db, diag);
     if (status == STATUS_OK)
         status = archived_streams_read(&archived, diag);
     if (status == STATUS_OK && o->position < archived.through &&
@@ -216,16 +213,17 @@ static enum status run(struct operation *op, const struct seek *s,
                        enum sql_statement statement, size_t count,
                        int64_t *value, struct diag *diag)
 {
-    const struct db_sql *sql = catalog_sql(op->env->catalog, statement);
     const struct db_value params[] = {
         db_string(op->row.id), db_string(s->order->source),
         db_integer(s->order->position), db_integer(skips(s))};
     bool found;
 
     return value != NULL
-               ? db_query_int64(op->env->db, sql, params, count, value, &found,
-                                diag)
-               : db_execute(op->env->db, sql, params, count, NULL, diag);
+               ? db_query_int64(op->env->db,
+                                DB_BIND_N(statement, params, count), value,
+                                &found, diag)
+               : db_execute(op->env->db, DB_BIND_N(statement, params, count),
+                            NULL, diag);
 }
 
 /* Completes the result from the consumer's row and undelivered messages. */
@@ -272,8 +270,8 @@ static enum status cut_holes(struct operation *op, const struct seek *s,
                              struct diag *diag)
 {
     const struct operate_env *env = op->env;
-    const struct hole_owner owner = {env->db, env->catalog, env->names,
-                                     op->row.id, s->order->source};
+    const struct hole_owner owner = {env->db, env->names, op->row.id,
+                                     s->order->source};
     struct hole *holes = NULL;
     size_t count = 0, kept = 0;
     enum status status = holes_read(&owner, INT32_MAX, &op->arena, &holes,
@@ -297,8 +295,7 @@ static enum status renew_ids(struct operation *op, const struct seek *s,
 {
     const struct operate_env *env = op->env;
     struct state_table state;
-    enum status status = state_table_open(&state, env->db, env->catalog,
-                                          env->names, diag);
+    enum status status = state_table_open(&state, env->db, env->names, diag);
 
     return status == STATUS_OK
                ? renewed_ids_add(&state, &op->row, s->order->source,
@@ -312,8 +309,7 @@ static enum status cut_missed(struct operation *op, const struct seek *s,
 {
     const struct operate_env *env = op->env;
     struct state_table state;
-    enum status status = state_table_open(&state, env->db, env->catalog,
-                                          env->names, diag);
+    enum status status = state_table_open(&state, env->db, env->names, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
         const char *source = op->sources[i].name;
@@ -332,12 +328,12 @@ static enum status raise_epoch(struct operation *op, struct diag *diag)
 {
     const struct operate_env *env = op->env;
     const struct consumer_row *row = &op->row;
-    enum status status = registry_rebuilt(
-        env->db, env->catalog, row, row->epoch + 1, row->state_since, diag);
+    enum status status = registry_rebuilt(env->db, row, row->epoch + 1,
+                                          row->state_since, diag);
 
     return status == STATUS_OK
-               ? registry_set_state(env->db, env->catalog, row, row->state,
-                                    row->halt_reason, row->state_since, diag)
+               ? registry_set_state(env->db, row, row->state, row->halt_reason,
+                                    row->state_since, diag)
                : status;
 }
 

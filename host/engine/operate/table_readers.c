@@ -14,12 +14,10 @@ static enum status read_progress(struct operation *op, const char *id,
                                  const struct source_declarations *declared,
                                  struct progress *progress, struct diag *diag)
 {
-    const struct db_value param = db_string(id);
     struct db_rows *rows;
     bool more = false;
     enum status status = db_query(
-        op->env->db, catalog_sql(op->env->catalog, SQL_STATUS_CHECKPOINTS),
-        &param, 1, &rows, diag);
+        op->env->db, SQL(STATUS_CHECKPOINTS, db_string(id)), &rows, diag);
 
     *progress = (struct progress){.undeclared = NULL};
     if (status != STATUS_OK)
@@ -48,9 +46,8 @@ static enum status list_consumers(struct operation *op,
 {
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(
-        op->env->db, catalog_sql(op->env->catalog, SQL_STATUS_CONSUMERS), NULL,
-        0, &rows, diag);
+    enum status status = db_query(op->env->db, SQL(STATUS_CONSUMERS), &rows,
+                                  diag);
 
     h->names = NULL;
     h->count = 0;
@@ -74,8 +71,7 @@ static enum status read_locked(struct operation *op,
                                struct diag *diag)
 {
     const struct operate_env *env = op->env;
-    enum status status = registry_read(env->db, env->catalog, name, &op->row,
-                                       diag);
+    enum status status = registry_read(env->db, name, &op->row, diag);
 
     if (status == STATUS_OK && op->row.exists)
         status = read_progress(op, op->row.id, topic, NULL, progress, diag);
@@ -85,7 +81,7 @@ static enum status read_locked(struct operation *op,
     if (status == STATUS_OK)
         status = read_progress(op, op->row.id, topic, NULL, progress, diag);
     if (status == STATUS_OK)
-        status = registry_read(env->db, env->catalog, name, &op->row, diag);
+        status = registry_read(env->db, name, &op->row, diag);
     return status;
 }
 
@@ -102,8 +98,8 @@ enum status table_readers_halt_in(struct operation *op,
         if (status == STATUS_OK && progress.has_read &&
             op->row.state != CONSUMER_REBUILDING &&
             op->row.halt_reason != HALT_MISSING_HISTORY)
-            status = registry_set_state(env->db, env->catalog, &op->row,
-                                        CONSUMER_HALTED, HALT_MISSING_HISTORY,
+            status = registry_set_state(env->db, &op->row, CONSUMER_HALTED,
+                                        HALT_MISSING_HISTORY,
                                         clock_now(env->clock), diag);
         else
             h->names[i].type = NULL;
@@ -151,8 +147,7 @@ static enum status check_new(struct operation *op, void *arg, struct diag *diag)
 {
     const struct newcomer *n = arg;
     struct progress progress = {.undeclared = NULL};
-    enum status status = registry_read(op->env->db, op->env->catalog, n->name,
-                                       &op->row, diag);
+    enum status status = registry_read(op->env->db, n->name, &op->row, diag);
 
     if (status == STATUS_OK && op->row.exists)
         status = read_progress(op, op->row.id, n->topic, n->declared, &progress,
@@ -194,12 +189,10 @@ static enum status find_removed(struct operation *op, const char *id,
                                 const char *const *topics, const char *prefix,
                                 const char **removed, struct diag *diag)
 {
-    const struct db_value param = db_string(id);
     struct db_rows *rows;
     bool more = false;
     enum status status = db_query(
-        op->env->db, catalog_sql(op->env->catalog, SQL_STATUS_CHECKPOINTS),
-        &param, 1, &rows, diag);
+        op->env->db, SQL(STATUS_CHECKPOINTS, db_string(id)), &rows, diag);
 
     *removed = NULL;
     if (status != STATUS_OK)

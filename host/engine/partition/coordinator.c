@@ -28,13 +28,11 @@
 #define SHORT_POLLS 30
 
 void coordinator_init(struct coordinator *k, struct db *db,
-                      const struct catalog *catalog,
                       const struct coordinator_times *times, int partitions,
                       struct uuid_source *ids, const char *id)
 {
     *k = (struct coordinator){
         .db = db,
-        .catalog = catalog,
         .times = *times,
         .partitions = partitions,
         .beats = true,
@@ -58,8 +56,7 @@ void coordinator_free(struct coordinator *k)
 static enum status write_rows(struct coordinator *k, struct diag *diag)
 {
     struct lease_list list = lease_list_make(&k->arena, k->count);
-    enum status status = instance_write(k->db, k->catalog, k->id,
-                                        k->times.duration, diag);
+    enum status status = instance_write(k->db, k->id, k->times.duration, diag);
 
     for (size_t i = 0; i < k->count; i++)
         if (!k->consumers[i].away)
@@ -73,8 +70,7 @@ static enum status write_rows(struct coordinator *k, struct diag *diag)
         SQL_OWNERSHIP_DROP, SQL_MEMBER_DROP, SQL_MEMBER_WRITE};
 
     for (size_t i = 0; status == STATUS_OK && i < 3; i++)
-        status = db_queue(k->db, catalog_sql(k->catalog, statements[i]), params,
-                          3, DB_ANY_ROWS, -1, diag);
+        status = db_write(k->db, DB_BIND_ALL(statements[i], params), diag);
     return status;
 }
 
@@ -87,9 +83,7 @@ enum status coordinator_join(struct coordinator *k, struct diag *diag)
     k->nchanges = k->nexpired = 0;
     if (status == STATUS_OK)
         status = write_rows(k, diag);
-    if (status == STATUS_OK)
-        status = db_commit(k->db, NULL, diag);
-    db_rollback(k->db);
+    status = db_end(k->db, status, diag);
     if (status != STATUS_OK)
         return status;
     if (k->born_at == 0)
@@ -125,8 +119,8 @@ enum status coordinator_beat(struct coordinator *k, struct diag *diag)
 
     if (!k->joined || !k->beats || now - k->beat_at < k->times.heartbeat)
         return STATUS_OK;
-    status = instance_refresh(k->db, k->catalog, &id, 1, k->times.duration,
-                              &refreshed, diag);
+    status = instance_refresh(k->db, &id, 1, k->times.duration, &refreshed,
+                              diag);
     if (status == STATUS_OK && refreshed == 0)
         return coordinator_join(k, diag);
     if (status == STATUS_OK)
@@ -346,7 +340,7 @@ enum status coordinator_leave(struct coordinator *k, struct diag *diag)
 
     if (!k->joined)
         return STATUS_OK;
-    status = instance_end(k->db, k->catalog, &id, 1, diag);
+    status = instance_end(k->db, &id, 1, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < k->count; i++)

@@ -22,7 +22,6 @@
 
 #include "base/arena.h"
 #include "base/uuid.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "engine/partition/leases.h"
 
@@ -48,7 +47,6 @@ struct coordinator_consumer {
 
 struct coordinator {
     struct db *db;
-    const struct catalog *catalog;
     struct coordinator_times times;
     char id[UUID_TEXT_LEN + 1];
     bool beats; /* sends its own heartbeat; otherwise the supervisor does */
@@ -75,7 +73,6 @@ struct coordinator {
 
 /** Generates an id if `id` is NULL. Consumers may be added later. */
 void coordinator_init(struct coordinator *k, struct db *db,
-                      const struct catalog *catalog,
                       const struct coordinator_times *times, int partitions,
                       struct uuid_source *ids, const char *id);
 void coordinator_free(struct coordinator *k);

@@ -18,14 +18,13 @@ static enum status queue_list(struct coordinator *k,
                               const struct lease_list *list, int64_t expect,
                               struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(k->id), db_texts(list->types, list->count),
-        db_texts(list->names, list->count),
-        db_integers(list->partitions, list->count)};
-
     if (list->count == 0)
         return STATUS_OK;
-    return db_queue(k->db, catalog_sql(k->catalog, statement), params, 4,
+    return db_queue(k->db,
+                    DB_BIND(statement, db_string(k->id),
+                            db_texts(list->types, list->count),
+                            db_texts(list->names, list->count),
+                            db_integers(list->partitions, list->count)),
                     expect, -1, diag);
 }
 
@@ -35,30 +34,30 @@ static enum status write_missing(struct coordinator *k, struct diag *diag)
 
     for (size_t i = 0; i < k->count; i++)
         lease_list_add(&list, k->consumers[i].type, k->consumers[i].name, 0, 0);
-    const struct db_value params[] = {db_texts(list.types, list.count),
-                                      db_texts(list.names, list.count),
-                                      db_integer(k->partitions)};
 
     if (!k->lacks_rows || list.count == 0)
         return STATUS_OK;
-    return db_queue(k->db, catalog_sql(k->catalog, SQL_OWNERSHIP_INSERT),
-                    params, 3, DB_ANY_ROWS, -1, diag);
+    return db_write(k->db,
+                    SQL(OWNERSHIP_INSERT, db_texts(list.types, list.count),
+                        db_texts(list.names, list.count),
+                        db_integer(k->partitions)),
+                    diag);
 }
 
 /* Locks the wanted leases, and records in `locked` which locks it obtained. */
 static enum status lock(struct coordinator *k, const struct lease_list *wanted,
                         bool *locked, struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(k->id), db_texts(wanted->types, wanted->count),
-        db_texts(wanted->names, wanted->count),
-        db_integers(wanted->partitions, wanted->count),
-        db_integers(wanted->generations, wanted->count)};
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(k->db,
-                                  catalog_sql(k->catalog, SQL_OWNERSHIP_LOCK),
-                                  params, 5, &rows, diag);
+    enum status status = db_query(
+        k->db,
+        SQL(OWNERSHIP_LOCK, db_string(k->id),
+            db_texts(wanted->types, wanted->count),
+            db_texts(wanted->names, wanted->count),
+            db_integers(wanted->partitions, wanted->count),
+            db_integers(wanted->generations, wanted->count)),
+        &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -78,12 +77,11 @@ static enum status lock(struct coordinator *k, const struct lease_list *wanted,
 static enum status lock_expired(struct coordinator *k, struct text *ids,
                                 size_t *count, struct diag *diag)
 {
-    const struct db_value param = db_texts(k->expired, k->nexpired);
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(k->db,
-                                  catalog_sql(k->catalog, SQL_INSTANCE_LAPSED),
-                                  &param, 1, &rows, diag);
+    enum status status = db_query(
+        k->db, SQL(INSTANCE_LAPSED, db_texts(k->expired, k->nexpired)), &rows,
+        diag);
 
     *count = 0;
     if (status != STATUS_OK)
@@ -111,11 +109,9 @@ static enum status delete_expired(struct coordinator *k, struct diag *diag)
         return status;
     const struct db_value param = db_texts(ids, count);
 
-    status = db_queue(k->db, catalog_sql(k->catalog, SQL_MEMBER_LEAVE), &param,
-                      1, DB_ANY_ROWS, -1, diag);
+    status = db_write(k->db, SQL(MEMBER_LEAVE, param), diag);
     if (status == STATUS_OK)
-        status = db_queue(k->db, catalog_sql(k->catalog, SQL_INSTANCE_DELETE),
-                          &param, 1, DB_ANY_ROWS, -1, diag);
+        status = db_write(k->db, SQL(INSTANCE_DELETE, param), diag);
     return status;
 }
 
@@ -182,9 +178,7 @@ enum status coordinator_act(struct coordinator *k, struct diag *diag)
         status = take(k, &wanted, locked, diag);
     if (status == STATUS_OK)
         status = delete_expired(k, diag);
-    if (status == STATUS_OK)
-        status = db_commit(k->db, NULL, diag);
-    db_rollback(k->db);
+    status = db_end(k->db, status, diag);
     if (status == STATUS_OK)
         acted(k, locked);
     else

@@ -124,9 +124,8 @@ enum status coordinator_view_read(struct coordinator *k, bool whole,
             (size_t)k->partitions * sizeof(*view->consumers[i].leases));
     status = db_begin_read(k->db, diag);
     if (status == STATUS_OK)
-        status = db_rows_each(k->db,
-                              catalog_sql(k->catalog, SQL_OWNERSHIP_VIEW),
-                              params, 2, take_row, &reading, diag);
+        status = db_rows_each(k->db, DB_BIND_ALL(SQL_OWNERSHIP_VIEW, params),
+                              take_row, &reading, diag);
     db_rollback(k->db);
     return status;
 }

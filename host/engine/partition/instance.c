@@ -27,8 +27,8 @@ bool instance_aligns(struct text id)
     return id.len == UUID_TEXT_LEN && id.data[VERSION_AT] == ALIGNING_VERSION;
 }
 
-enum status instance_write(struct db *db, const struct catalog *catalog,
-                           const char *id, int64_t lives_us, struct diag *diag)
+enum status instance_write(struct db *db, const char *id, int64_t lives_us,
+                           struct diag *diag)
 {
     char name[HOST_NAME_MAX_LEN + 1] = "";
     char clean[HOST_NAME_MAX_LEN + 1];
@@ -39,8 +39,7 @@ enum status instance_write(struct db *db, const struct catalog *catalog,
                                       named ? db_string(clean) : db_null(),
                                       db_integer(lives_us)};
 
-    return db_queue(db, catalog_sql(catalog, SQL_INSTANCE_WRITE), params, 3,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db, DB_BIND_ALL(SQL_INSTANCE_WRITE, params), diag);
 }
 
 static struct text *texts_of(const char *const *ids, size_t count)
@@ -52,29 +51,25 @@ static struct text *texts_of(const char *const *ids, size_t count)
     return texts;
 }
 
-enum status instance_refresh(struct db *db, const struct catalog *catalog,
-                             const char *const *ids, size_t count,
-                             int64_t lives_us, int64_t *refreshed,
+enum status instance_refresh(struct db *db, const char *const *ids,
+                             size_t count, int64_t lives_us, int64_t *refreshed,
                              struct diag *diag)
 {
     struct text *texts = texts_of(ids, count);
-    const struct db_value params[] = {db_texts(texts, count),
-                                      db_integer(lives_us)};
     enum status status = db_begin(db, diag);
 
     *refreshed = 0;
     if (status == STATUS_OK)
-        status = db_execute(db, catalog_sql(catalog, SQL_INSTANCE_REFRESH),
-                            params, 2, refreshed, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+        status = db_execute(
+            db,
+            SQL(INSTANCE_REFRESH, db_texts(texts, count), db_integer(lives_us)),
+            refreshed, diag);
+    status = db_end(db, status, diag);
     mem_free(texts);
     return status;
 }
 
-enum status instance_end(struct db *db, const struct catalog *catalog,
-                         const char *const *ids, size_t count,
+enum status instance_end(struct db *db, const char *const *ids, size_t count,
                          struct diag *diag)
 {
     static const enum sql_statement statements[] = {
@@ -84,11 +79,8 @@ enum status instance_end(struct db *db, const struct catalog *catalog,
     enum status status = db_begin(db, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < 3; i++)
-        status = db_queue(db, catalog_sql(catalog, statements[i]), &param, 1,
-                          DB_ANY_ROWS, -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+        status = db_write(db, DB_BIND(statements[i], param), diag);
+    status = db_end(db, status, diag);
     mem_free(texts);
     return status;
 }

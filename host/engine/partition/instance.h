@@ -9,29 +9,25 @@
 #define HOST_ENGINE_PARTITION_INSTANCE_H
 
 #include "base/uuid.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 
 /** Makes a new id. */
 void instance_new_id(struct uuid_source *ids, char id[UUID_TEXT_LEN + 1]);
 
 /** Queues the write of an instance's row, with this machine's name. */
-enum status instance_write(struct db *db, const struct catalog *catalog,
-                           const char *id, int64_t lives_us,
+enum status instance_write(struct db *db, const char *id, int64_t lives_us,
                            struct diag *diag) MUST_CHECK;
 
 /** Sends the heartbeat of `count` instances as one statement, in its own
  * transaction. *refreshed is the number of instances that had a row. An
  * instance without a row must write it again. */
-enum status instance_refresh(struct db *db, const struct catalog *catalog,
-                             const char *const *ids, size_t count,
-                             int64_t lives_us, int64_t *refreshed,
+enum status instance_refresh(struct db *db, const char *const *ids,
+                             size_t count, int64_t lives_us, int64_t *refreshed,
                              struct diag *diag) MUST_CHECK;
 
 /** Frees the leases of ended instances and deletes their memberships and rows,
  * in its own transaction. It is idempotent. */
-enum status instance_end(struct db *db, const struct catalog *catalog,
-                         const char *const *ids, size_t count,
+enum status instance_end(struct db *db, const char *const *ids, size_t count,
                          struct diag *diag) MUST_CHECK;
 
 /** Whether the instance gives all projections the same partitions

@@ -77,8 +77,8 @@ static enum status read_held(struct crash *crash, const char *instance_id,
 
     crash->held = arena_alloc_zero(&crash->arena, (size_t)env->partitions *
                                                       sizeof(*crash->held));
-    status = db_query(env->db, catalog_sql(env->catalog, SQL_CHARGE_PARTITIONS),
-                      params, 3, &rows, diag);
+    status = db_query(env->db, DB_BIND_ALL(SQL_CHARGE_PARTITIONS, params),
+                      &rows, diag);
     if (status != STATUS_OK)
         return status;
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more) {
@@ -151,18 +151,18 @@ static enum status check_owner(struct crash *crash, const char *instance_id,
     if (a->kind != ATTEMPT_KEY &&
         (a->partition >= env->partitions || !crash->held[a->partition]))
         return STATUS_OK;
-    status = registry_read(env->db, env->catalog, &name, &crash->row, diag);
+    status = registry_read(env->db, &name, &crash->row, diag);
     if (status != STATUS_OK || !crash->row.exists ||
         strcmp(crash->row.id, a->consumer_id) != 0)
         return status;
-    status = checkpoint_lock(env->db, env->catalog, crash->row.id, a->source,
-                             &crash->stored, &crash->lock, diag);
+    status = checkpoint_lock(env->db, crash->row.id, a->source, &crash->stored,
+                             &crash->lock, diag);
     if (status == STATUS_REFUSED) /* the consumer was unsubscribed */
         return STATUS_OK;
     if (status != STATUS_OK || crash->lock.epoch != a->epoch)
         return status;
     *counts = true;
-    return undelivered_recorded(env->db, env->catalog, crash->row.id, a->source,
+    return undelivered_recorded(env->db, crash->row.id, a->source,
                                 a->position - 1, a->position, &crash->arena,
                                 &crash->rows, &crash->nrows, diag);
 }
@@ -250,8 +250,8 @@ static enum status record_unresolved(struct crash *crash,
 
     entry->unresolved = true;
     undelivered_keys_init(&keys, env->partitions);
-    status = undelivered_keys_read(env->db, env->catalog, crash->row.id,
-                                   a->source, &keys, diag);
+    status = undelivered_keys_read(env->db, crash->row.id, a->source, &keys,
+                                   diag);
     for (size_t i = 0; status == STATUS_OK && i < crash->nrows; i++) {
         const struct undelivered_recorded *row = &crash->rows[i];
 
@@ -390,9 +390,8 @@ static enum status record(struct crash *crash, const struct message *message,
     if (status == STATUS_OK && entry.status == UNDELIVERED_HALTED &&
         crash->nentries + crash->nfailed > 0 &&
         crash->lock.state == CONSUMER_RUNNING)
-        status = registry_set_state(env->db, env->catalog, &crash->row,
-                                    CONSUMER_HALTED, HALT_APPLY_ERROR,
-                                    crash->now, diag);
+        status = registry_set_state(env->db, &crash->row, CONSUMER_HALTED,
+                                    HALT_APPLY_ERROR, crash->now, diag);
     return status;
 }
 

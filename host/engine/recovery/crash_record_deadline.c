@@ -22,17 +22,13 @@ static enum status record(const struct consumer_env *env,
         next_at = db_timestamp(
             outcome_retry_at(&a->retry, &message, a->attempt, now));
     uuid_format(&a->message_id, id);
-    return db_execute(env->db, catalog_sql(env->catalog, SQL_DEADLINE_CHARGE),
-                      (struct db_value[]){
-                          db_string(id),
-                          db_integer(a->attempt),
-                          db_string(deadline_status_word(
-                              again ? DEADLINE_FAILED : DEADLINE_DEAD_LETTER)),
-                          next_at,
-                          db_string(failure->reason),
-                          db_text_value(unknown_cause),
-                      },
-                      6, rows, diag);
+    return db_execute(
+        env->db,
+        SQL(DEADLINE_CHARGE, db_string(id), db_integer(a->attempt),
+            db_string(deadline_status_word(again ? DEADLINE_FAILED
+                                                 : DEADLINE_DEAD_LETTER)),
+            next_at, db_string(failure->reason), db_text_value(unknown_cause)),
+        rows, diag);
 }
 
 enum status crash_record_deadline(const struct consumer_env *env,
@@ -50,12 +46,9 @@ enum status crash_record_deadline(const struct consumer_env *env,
     if (status != STATUS_OK)
         return status;
     status = record(env, a, failure, again, &rows, diag);
-    if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
-    if (status != STATUS_OK) {
-        db_rollback(env->db);
+    status = db_end(env->db, status, diag);
+    if (status != STATUS_OK)
         return status;
-    }
     *recorded = rows > 0;
     uuid_format(&a->message_id, id);
     failure_cause(failure, cause);

@@ -372,7 +372,7 @@ enum status recovery_undo_count(struct consumer *c,
             rows[left++] = rows[i];
     }
     *count = left;
-    return undelivered_delete(c->env->db, c->env->catalog, ids, nids, diag);
+    return undelivered_delete(c->env->db, ids, nids, diag);
 }
 
 enum status recovery_end(struct consumer *c, struct diag *diag)
@@ -390,17 +390,14 @@ enum status recovery_end(struct consumer *c, struct diag *diag)
     if (status != STATUS_OK || !run)
         return status;
     arena_reset(&c->arena);
-    status = undelivered_recorded(env->db, env->catalog, c->row.id, c->source,
-                                  c->recovery.counted.position - 1,
-                                  c->recovery.counted.position, &c->arena,
-                                  &rows, &count, diag);
+    status = undelivered_recorded(
+        env->db, c->row.id, c->source, c->recovery.counted.position - 1,
+        c->recovery.counted.position, &c->arena, &rows, &count, diag);
     if (status == STATUS_OK)
         status = c->recovery.counted.retried
                      ? recovery_count_undo_row(c, rows, count, diag)
                      : recovery_undo_count(c, rows, &count, diag);
-    if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
-    db_rollback(env->db);
+    status = db_end(env->db, status, diag);
     if (status == STATUS_OK)
         c->recovery.counted.position = 0;
     return status;

@@ -172,9 +172,9 @@ enum status recovery_count_row(struct consumer *c,
     struct undelivered_failed *failed;
     struct undelivered_recorded *rows;
     size_t count = 0, nfailed = 0;
-    enum status status = undelivered_recorded(env->db, env->catalog, c->row.id,
-                                              c->source, position - 1, position,
-                                              &c->arena, &rows, &count, diag);
+    enum status status = undelivered_recorded(env->db, c->row.id, c->source,
+                                              position - 1, position, &c->arena,
+                                              &rows, &count, diag);
 
     if (status != STATUS_OK)
         return status;

@@ -133,7 +133,7 @@ enum status recovery_page_undo_count(struct consumer *c,
             recorded->rows[left++] = *row;
     }
     recorded->count = left;
-    return undelivered_delete(c->env->db, c->env->catalog, ids, nids, diag);
+    return undelivered_delete(c->env->db, ids, nids, diag);
 }
 
 void recovery_page_passed(struct consumer *c, const struct poll *poll)
@@ -184,9 +184,7 @@ enum status recovery_page_end(struct consumer *c, struct diag *diag)
                                &recorded, diag);
     if (status == STATUS_OK)
         status = recovery_page_undo_count(c, &poll, &recorded, diag);
-    if (status == STATUS_OK)
-        status = db_commit(c->env->db, NULL, diag);
-    db_rollback(c->env->db);
+    status = db_end(c->env->db, status, diag);
     if (status == STATUS_OK)
         recovery_page_passed(c, &poll);
     return status;

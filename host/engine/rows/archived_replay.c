@@ -23,13 +23,10 @@ static enum status take_progress(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-static enum status read_progress(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id, struct progress *p,
-                                 struct diag *diag)
+static enum status read_progress(struct db *db, const char *consumer_id,
+                                 struct progress *p, struct diag *diag)
 {
-    const struct db_value id = db_string(consumer_id);
-
-    return db_rows_each(db, catalog_sql(catalog, SQL_ARCHIVED_PROGRESS), &id, 1,
+    return db_rows_each(db, SQL(ARCHIVED_PROGRESS, db_string(consumer_id)),
                         take_progress, p, diag);
 }
 
@@ -40,15 +37,13 @@ static bool has_passed(const struct progress *p, int64_t through)
     return p->lowest >= through || p->replay_through >= through;
 }
 
-enum status archived_replay_read(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id,
+enum status archived_replay_read(struct db *db, const char *consumer_id,
                                  const struct event_filter *filter,
                                  int64_t *through, bool *missing,
                                  struct buffer *files, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct archived_streams archived = {
-        .db = db, .catalog = catalog, .arena = &arena};
+    struct archived_streams archived = {.db = db, .arena = &arena};
     struct progress p = {0, 0, 0};
     enum status status = archived_streams_read(&archived, diag);
 
@@ -56,22 +51,22 @@ enum status archived_replay_read(struct db *db, const struct catalog *catalog,
                    ? archived.through
                    : 0;
     if (status == STATUS_OK && *through > 0)
-        status = read_progress(db, catalog, consumer_id, &p, diag);
+        status = read_progress(db, consumer_id, &p, diag);
     *missing = !has_passed(&p, *through) && p.incomplete_through < *through;
     arena_free(&arena);
     return status;
 }
 
-enum status archived_replay_flag(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id, const char *source,
-                                 int64_t through, struct diag *diag)
+enum status archived_replay_flag(struct db *db, const char *consumer_id,
+                                 const char *source, int64_t through,
+                                 struct diag *diag)
 {
     const struct db_value params[] = {
         db_string(consumer_id), through > 0 ? db_integer(through) : db_null(),
         db_string(source)};
 
-    return db_execute(db, catalog_sql(catalog, SQL_ARCHIVED_INCOMPLETE), params,
-                      3, NULL, diag);
+    return db_execute(db, DB_BIND_ALL(SQL_ARCHIVED_INCOMPLETE, params), NULL,
+                      diag);
 }
 
 /* --- rebuilds ------------------------------------------------------------- */
@@ -146,8 +141,7 @@ static enum status compare_types(const struct archived_rebuild *r,
         (struct text){row->fingerprint, strcspn(row->fingerprint, ",")});
     const char *json = NULL;
     struct state_table state;
-    enum status status = state_table_open(&state, r->db, r->catalog, r->names,
-                                          diag);
+    enum status status = state_table_open(&state, r->db, r->names, diag);
 
     if (status == STATUS_OK)
         status = read_types(&state, sources, &r->filter, archived->arena, &json,
@@ -201,8 +195,8 @@ static enum status count_rows(struct archived_rebuild *r, int64_t *lost,
     const struct db_sql sql = db_sql_make(buffer_text(&text), DB_HOST);
 
     if (status == STATUS_OK)
-        status = db_rows_each(r->db, &sql, params, 2, take_counts, counts,
-                              diag);
+        status = db_rows_each(r->db, DB_BIND_ALL(&sql, params), take_counts,
+                              counts, diag);
     r->rows = counts[0];
     *lost = counts[1];
     buffer_free(&text);
@@ -218,12 +212,12 @@ static enum status find_obstacle(struct archived_rebuild *r,
     struct consumer_row row = {.exists = false};
     struct progress p = {0, 0, 0};
     int64_t lost = 0;
-    enum status status = registry_read(r->db, r->catalog, &name, &row, diag);
+    enum status status = registry_read(r->db, &name, &row, diag);
     const struct fingerprint_change change = fingerprint_compare(
         registry_fingerprint(&row), r->fingerprint);
 
     if (status == STATUS_OK && row.exists)
-        status = read_progress(r->db, r->catalog, row.id, &p, diag);
+        status = read_progress(r->db, row.id, &p, diag);
     if (status != STATUS_OK)
         return status;
     if (r->table == NULL)
@@ -247,13 +241,11 @@ enum status archived_rebuild_judge(struct archived_rebuild *r, bool locks,
                                    struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct archived_streams archived = {
-        .db = r->db, .catalog = r->catalog, .arena = &arena};
+    struct archived_streams archived = {.db = r->db, .arena = &arena};
     struct buffer files = BUFFER_EMPTY;
     const char *why = NULL;
     bool needs;
-    enum status status = locks ? archived_streams_hold(r->db, r->catalog, diag)
-                               : STATUS_OK;
+    enum status status = locks ? archived_streams_hold(r->db, diag) : STATUS_OK;
 
     if (status == STATUS_OK)
         status = archived_streams_read(&archived, diag);
@@ -277,8 +269,7 @@ static enum status note_rows(const struct archived_rebuild *r,
 {
     struct state_table state;
     char count[24];
-    enum status status = state_table_open(&state, r->db, r->catalog, r->names,
-                                          diag);
+    enum status status = state_table_open(&state, r->db, r->names, diag);
 
     if (status != STATUS_OK || !state.writable)
         return status;
@@ -298,16 +289,14 @@ enum status archived_rebuild_apply(const struct archived_rebuild *r,
 
     if (!r->used)
         return STATUS_OK;
-    status = archived_replay_flag(r->db, r->catalog, consumer_id,
-                                  TOPIC_EVENT_STORE, r->loses_to, diag);
+    status = archived_replay_flag(r->db, consumer_id, TOPIC_EVENT_STORE,
+                                  r->loses_to, diag);
     if (status == STATUS_OK && r->keeps) {
-        const struct db_value params[] = {
-            db_string(r->projection), db_text_value(r->filter.aggregates[0]),
-            db_integer(epoch)};
-
         status = db_execute(r->db,
-                            catalog_sql(r->catalog, SQL_ARCHIVED_ROWS_KEEP),
-                            params, 3, NULL, diag);
+                            SQL(ARCHIVED_ROWS_KEEP, db_string(r->projection),
+                                db_text_value(r->filter.aggregates[0]),
+                                db_integer(epoch)),
+                            NULL, diag);
     }
     return status == STATUS_OK ? note_rows(r, consumer_id, diag) : status;
 }
@@ -328,11 +317,10 @@ enum status archived_rebuild_copy(const struct archived_rebuild *r,
                   "INSERT INTO %s (%s) SELECT %s FROM %s WHERE read_model_id "
                   "IN (\n",
                   table, columns, columns, r->table);
-    buffer_append_text(&text,
-                       catalog_sql(r->catalog, SQL_ARCHIVED_ROWS_COPY)->text);
+    buffer_append_text(&text, db_sql_of(r->db, SQL_ARCHIVED_ROWS_COPY)->text);
     buffer_append_string(&text, "\n)");
     sql = db_sql_make(buffer_text(&text), DB_HOST);
-    status = db_execute(r->db, &sql, &type, 1, NULL, diag);
+    status = db_execute(r->db, DB_BIND(&sql, type), NULL, diag);
     buffer_free(&text);
     return status == STATUS_OK ? note_rows(r, consumer_id, diag) : status;
 }

@@ -17,17 +17,16 @@
 /** Sets *through to the position up to which a reader with this filter skips
  * archived streams, or 0. Sets *missing if the consumer may not do so. Lists
  * the files, unless `files` is NULL. */
-enum status archived_replay_read(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id,
+enum status archived_replay_read(struct db *db, const char *consumer_id,
                                  const struct event_filter *filter,
                                  int64_t *through, bool *missing,
                                  struct buffer *files,
                                  struct diag *diag) MUST_CHECK;
 
 /** Flags the consumer as incomplete up to `through`. 0 removes the flag. */
-enum status archived_replay_flag(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id, const char *source,
-                                 int64_t through, struct diag *diag) MUST_CHECK;
+enum status archived_replay_flag(struct db *db, const char *consumer_id,
+                                 const char *source, int64_t through,
+                                 struct diag *diag) MUST_CHECK;
 
 /** Records the aggregate type and the `named` event types behind the sources
  * part of a fingerprint. A later rebuild compares them with its own. */
@@ -41,7 +40,6 @@ enum status archived_replay_note_types(const struct state_table *state,
  * borrowed. */
 struct archived_rebuild {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     const char *projection;
     const struct fingerprint *fingerprint;

@@ -85,19 +85,19 @@ static enum status row_take(struct db_rows *rows, bool first, int expected,
                                : diag_wrap(diag, "consumer %s", consumer_id);
 }
 
-static enum status read_all(struct db *db, const struct db_sql *sql,
+static enum status read_all(struct db *db, enum sql_statement sql,
                             const char *consumer_id, const char *source,
                             struct checkpoints *stored,
                             struct checkpoint_lock *lock, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id),
-                                      db_string(source)};
     struct db_rows *rows;
     int count = 0;
     bool more = false;
     enum status status;
 
-    status = db_query(db, sql, params, 2, &rows, diag);
+    status = db_query(db,
+                      DB_BIND(sql, db_string(consumer_id), db_string(source)),
+                      &rows, diag);
     if (status != STATUS_OK)
         return status;
     for (;;) {
@@ -119,13 +119,12 @@ static enum status read_all(struct db *db, const struct db_sql *sql,
     return status;
 }
 
-enum status checkpoint_lock(struct db *db, const struct catalog *catalog,
-                            const char *consumer_id, const char *source,
-                            struct checkpoints *stored,
+enum status checkpoint_lock(struct db *db, const char *consumer_id,
+                            const char *source, struct checkpoints *stored,
                             struct checkpoint_lock *lock, struct diag *diag)
 {
-    return read_all(db, catalog_sql(catalog, SQL_CHECKPOINT_LOCK), consumer_id,
-                    source, stored, lock, diag);
+    return read_all(db, SQL_CHECKPOINT_LOCK, consumer_id, source, stored, lock,
+                    diag);
 }
 
 /* Columns after those that row_take reads. */
@@ -137,22 +136,22 @@ static bool is_held(struct db_rows *rows, const char *instance)
            text_equal(db_get_text(rows, COLUMN_INSTANCE), text_of(instance));
 }
 
-enum status checkpoint_take(struct db *db, const struct catalog *catalog,
-                            const char *consumer_id, const char *source,
-                            const struct leases *leases, const char *instance,
-                            int64_t undelivered_after,
+enum status checkpoint_take(struct db *db, const char *consumer_id,
+                            const char *source, const struct leases *leases,
+                            const char *instance, int64_t undelivered_after,
                             struct checkpoints *stored,
                             struct checkpoint_lock *lock, int *lost,
                             struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id), db_string(source),
-                                      db_integers(leases->mine, leases->count),
-                                      db_integer(undelivered_after)};
     struct db_rows *rows;
     size_t count = 0;
     bool more = false;
-    enum status status = db_query(db, catalog_sql(catalog, SQL_CHECKPOINT_TAKE),
-                                  params, 4, &rows, diag);
+    enum status status = db_query(db,
+                                  SQL(CHECKPOINT_TAKE, db_string(consumer_id),
+                                      db_string(source),
+                                      db_integers(leases->mine, leases->count),
+                                      db_integer(undelivered_after)),
+                                  &rows, diag);
 
     *lost = -1;
     lock->interrupted = false;
@@ -183,67 +182,58 @@ enum status checkpoint_take(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status checkpoint_still(struct db *db, const struct catalog *catalog,
-                             const char *consumer_id, int64_t epoch,
-                             bool topic_on, struct diag *diag)
+enum status checkpoint_still(struct db *db, const char *consumer_id,
+                             int64_t epoch, bool topic_on, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id), db_integer(epoch),
-                                      db_boolean(topic_on)};
-
     if ((db_abilities(db) & DB_SEES_EARLIER) == 0)
         return STATUS_OK;
-    return db_queue(db, catalog_sql(catalog, SQL_CONSUMER_STILL), params, 3, 1,
-                    -1, diag);
+    return db_queue(db,
+                    SQL(CONSUMER_STILL, db_string(consumer_id),
+                        db_integer(epoch), db_boolean(topic_on)),
+                    1, -1, diag);
 }
 
-enum status checkpoint_read(struct db *db, const struct catalog *catalog,
-                            const char *consumer_id, const char *source,
-                            struct checkpoints *stored,
+enum status checkpoint_read(struct db *db, const char *consumer_id,
+                            const char *source, struct checkpoints *stored,
                             struct checkpoint_lock *lock, struct diag *diag)
 {
-    return read_all(db, catalog_sql(catalog, SQL_CHECKPOINT_READ), consumer_id,
-                    source, stored, lock, diag);
+    return read_all(db, SQL_CHECKPOINT_READ, consumer_id, source, stored, lock,
+                    diag);
 }
 
-enum status checkpoint_reset(struct db *db, const struct catalog *catalog,
-                             const char *consumer_id, const char *source,
-                             int64_t epoch, int64_t replay_through,
-                             struct diag *diag)
+enum status checkpoint_reset(struct db *db, const char *consumer_id,
+                             const char *source, int64_t epoch,
+                             int64_t replay_through, struct diag *diag)
 {
     const struct db_value params[] = {
         db_string(consumer_id), db_string(source), db_integer(epoch),
         replay_through == CHECKPOINT_NONE ? db_null()
                                           : db_integer(replay_through)};
-    const struct hole_owner owner = {db, catalog, NULL, consumer_id, source};
+    const struct hole_owner owner = {db, NULL, consumer_id, source};
     enum status status = holes_clear(&owner, INT64_MAX, diag);
 
     if (status != STATUS_OK)
         return status;
-    return db_queue(db, catalog_sql(catalog, SQL_CHECKPOINT_RESET), params, 4,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db, DB_BIND_ALL(SQL_CHECKPOINT_RESET, params), diag);
 }
 
-enum status checkpoint_replayed(struct db *db, const struct catalog *catalog,
-                                const char *consumer_id, const char *source,
-                                struct diag *diag)
+enum status checkpoint_replayed(struct db *db, const char *consumer_id,
+                                const char *source, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id),
-                                      db_string(source)};
-
-    return db_queue(db, catalog_sql(catalog, SQL_CHECKPOINT_REPLAYED), params,
-                    2, DB_ANY_ROWS, -1, diag);
+    return db_write(
+        db, SQL(CHECKPOINT_REPLAYED, db_string(consumer_id), db_string(source)),
+        diag);
 }
 
-enum status checkpoint_advance(struct db *db, const struct catalog *catalog,
-                               const char *consumer_id, const char *source,
-                               const int64_t *partitions, size_t count,
-                               int64_t position, struct diag *diag)
+enum status checkpoint_advance(struct db *db, const char *consumer_id,
+                               const char *source, const int64_t *partitions,
+                               size_t count, int64_t position,
+                               struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id), db_string(source),
-                                      db_integers(partitions, count),
-                                      db_integer(position)};
-
-    return db_queue(db, catalog_sql(catalog, SQL_CHECKPOINT_ADVANCE), params, 4,
+    return db_queue(db,
+                    SQL(CHECKPOINT_ADVANCE, db_string(consumer_id),
+                        db_string(source), db_integers(partitions, count),
+                        db_integer(position)),
                     (int64_t)count, -1, diag);
 }
 
@@ -255,11 +245,9 @@ static enum status skip_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status checkpoint_lock_all(struct db *db, const struct catalog *catalog,
-                                const char *consumer_id, struct diag *diag)
+enum status checkpoint_lock_all(struct db *db, const char *consumer_id,
+                                struct diag *diag)
 {
-    const struct db_value id = db_string(consumer_id);
-
-    return db_rows_each(db, catalog_sql(catalog, SQL_OPERATE_LOCK), &id, 1,
-                        skip_row, NULL, diag);
+    return db_rows_each(db, SQL(OPERATE_LOCK, db_string(consumer_id)), skip_row,
+                        NULL, diag);
 }

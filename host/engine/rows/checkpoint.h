@@ -7,7 +7,6 @@
 #ifndef HOST_ENGINE_ROWS_CHECKPOINT_H
 #define HOST_ENGINE_ROWS_CHECKPOINT_H
 
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "engine/partition/leases.h"
 #include "engine/rows/registry.h"
@@ -49,9 +48,8 @@ int64_t checkpoints_highest(const struct checkpoints *checkpoints);
  * Locks the rows until the transaction ends and reads them into `stored`.
  * REFUSED if rows are missing, which means that the consumer was unsubscribed.
  */
-enum status checkpoint_lock(struct db *db, const struct catalog *catalog,
-                            const char *consumer_id, const char *source,
-                            struct checkpoints *stored,
+enum status checkpoint_lock(struct db *db, const char *consumer_id,
+                            const char *source, struct checkpoints *stored,
                             struct checkpoint_lock *lock,
                             struct diag *diag) MUST_CHECK;
 
@@ -63,10 +61,9 @@ enum status checkpoint_lock(struct db *db, const struct catalog *catalog,
  * batch must not be applied. lock->undelivered considers only the positions
  * after `undelivered_after`.
  */
-enum status checkpoint_take(struct db *db, const struct catalog *catalog,
-                            const char *consumer_id, const char *source,
-                            const struct leases *leases, const char *instance,
-                            int64_t undelivered_after,
+enum status checkpoint_take(struct db *db, const char *consumer_id,
+                            const char *source, const struct leases *leases,
+                            const char *instance, int64_t undelivered_after,
                             struct checkpoints *stored,
                             struct checkpoint_lock *lock, int *lost,
                             struct diag *diag) MUST_CHECK;
@@ -75,39 +72,37 @@ enum status checkpoint_take(struct db *db, const struct catalog *catalog,
  * setting, for databases where checkpoint_take cannot guarantee it. If the
  * check fails, the commit returns CONFLICT. Call it before the batch changes
  * the state. */
-enum status checkpoint_still(struct db *db, const struct catalog *catalog,
-                             const char *consumer_id, int64_t epoch,
-                             bool topic_on, struct diag *diag) MUST_CHECK;
+enum status checkpoint_still(struct db *db, const char *consumer_id,
+                             int64_t epoch, bool topic_on,
+                             struct diag *diag) MUST_CHECK;
 
 /** Like checkpoint_lock, but without the lock, for read-only transactions. */
-enum status checkpoint_read(struct db *db, const struct catalog *catalog,
-                            const char *consumer_id, const char *source,
-                            struct checkpoints *stored,
+enum status checkpoint_read(struct db *db, const char *consumer_id,
+                            const char *source, struct checkpoints *stored,
                             struct checkpoint_lock *lock,
                             struct diag *diag) MUST_CHECK;
 
 /** Queues the start of a replay: NULL positions, the new epoch, and the
  * replay's end (CHECKPOINT_NONE if there is nothing to replay). */
-enum status checkpoint_reset(struct db *db, const struct catalog *catalog,
-                             const char *consumer_id, const char *source,
-                             int64_t epoch, int64_t replay_through,
+enum status checkpoint_reset(struct db *db, const char *consumer_id,
+                             const char *source, int64_t epoch,
+                             int64_t replay_through,
                              struct diag *diag) MUST_CHECK;
 
 /** Queues the end of the replay. */
-enum status checkpoint_replayed(struct db *db, const struct catalog *catalog,
-                                const char *consumer_id, const char *source,
+enum status checkpoint_replayed(struct db *db, const char *consumer_id,
+                                const char *source,
                                 struct diag *diag) MUST_CHECK;
 
 /** Queues the move of `count` partitions to `position`. The commit returns
  * CONFLICT unless each checkpoint is lower than `position`. */
-enum status checkpoint_advance(struct db *db, const struct catalog *catalog,
-                               const char *consumer_id, const char *source,
-                               const int64_t *partitions, size_t count,
-                               int64_t position, struct diag *diag) MUST_CHECK;
+enum status checkpoint_advance(struct db *db, const char *consumer_id,
+                               const char *source, const int64_t *partitions,
+                               size_t count, int64_t position,
+                               struct diag *diag) MUST_CHECK;
 
 /** Locks the consumer's row and its checkpoints of every source. */
-enum status checkpoint_lock_all(struct db *db, const struct catalog *catalog,
-                                const char *consumer_id,
+enum status checkpoint_lock_all(struct db *db, const char *consumer_id,
                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -72,27 +72,28 @@ static enum status count_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status verify(struct db *db, const struct catalog *catalog,
-                          const struct db_value *params, size_t nparams,
-                          size_t count, struct diag *diag)
+static enum status verify(struct db *db, const struct db_value *params,
+                          size_t nparams, size_t count, struct diag *diag)
 {
-    const struct db_sql *sql = catalog_sql(catalog, SQL_CHECKPOINTS_VERIFY);
     size_t valid = 0;
     enum status status;
 
     /* Only a database with DB_SEES_EARLIER can check the row count of a queued
      * query. */
     if ((db_abilities(db) & DB_SEES_EARLIER) != 0)
-        return db_queue(db, sql, params, nparams, (int64_t)count, -1, diag);
-    status = db_rows_each(db, sql, params, nparams, count_row, &valid, diag);
+        return db_queue(db, DB_BIND_N(SQL_CHECKPOINTS_VERIFY, params, nparams),
+                        (int64_t)count, -1, diag);
+    status = db_rows_each(db,
+                          DB_BIND_N(SQL_CHECKPOINTS_VERIFY, params, nparams),
+                          count_row, &valid, diag);
     if (status != STATUS_OK || valid == count)
         return status;
     return diag_set(diag, STATUS_CONFLICT,
                     "a consumer was changed by another process");
 }
 
-enum status checkpoint_moves_queue(struct db *db, const struct catalog *catalog,
-                                   const char *source, const char *instance,
+enum status checkpoint_moves_queue(struct db *db, const char *source,
+                                   const char *instance,
                                    struct checkpoint_move *moves, size_t count,
                                    int64_t position,
                                    struct checkpoint_bloat *bloat,
@@ -116,12 +117,11 @@ enum status checkpoint_moves_queue(struct db *db, const struct catalog *catalog,
         print_moves(moves, count, &json);
         params[0] = db_text_value(buffer_text(&json));
     }
-    status = db_queue(db, catalog_sql(catalog, move), params,
-                      lists > 0 ? COMMON_PARAMS + lists : 3, (int64_t)count, -1,
-                      diag);
+    status = db_queue(
+        db, DB_BIND_N(move, params, lists > 0 ? COMMON_PARAMS + lists : 3),
+        (int64_t)count, -1, diag);
     if (status == STATUS_OK)
-        status = verify(db, catalog, params, COMMON_PARAMS + lists, count,
-                        diag);
+        status = verify(db, params, COMMON_PARAMS + lists, count, diag);
     bloat->moved += count;
     arena_free(&arena);
     buffer_free(&json);
@@ -137,7 +137,6 @@ static enum status take_dead(void *arg, struct db_rows *row, struct diag *diag)
 }
 
 enum status checkpoint_moves_count_dead(struct db *db,
-                                        const struct catalog *catalog,
                                         struct checkpoint_bloat *bloat,
                                         struct diag *diag)
 {
@@ -147,6 +146,6 @@ enum status checkpoint_moves_count_dead(struct db *db,
     bloat->due_at = clock_monotonic() + COUNT_RETRY_US;
     if (catalog_raw(db_dialect(db), SQL_CHECKPOINTS_DEAD).data == NULL)
         return STATUS_OK;
-    return db_queue_query(db, catalog_sql(catalog, SQL_CHECKPOINTS_DEAD), NULL,
-                          0, take_dead, bloat, -1, diag);
+    return db_queue_query(db, SQL(CHECKPOINTS_DEAD), take_dead, bloat, -1,
+                          diag);
 }

@@ -32,8 +32,8 @@ struct checkpoint_bloat {
 /** Moves the checkpoints to `position`, in the caller's transaction. Sorts
  * `moves`, so that all hosts lock in one order. If an assumption is wrong, this
  * call or the commit returns CONFLICT. */
-enum status checkpoint_moves_queue(struct db *db, const struct catalog *catalog,
-                                   const char *source, const char *instance,
+enum status checkpoint_moves_queue(struct db *db, const char *source,
+                                   const char *instance,
                                    struct checkpoint_move *moves, size_t count,
                                    int64_t position,
                                    struct checkpoint_bloat *bloat,
@@ -42,7 +42,6 @@ enum status checkpoint_moves_queue(struct db *db, const struct catalog *catalog,
 /** Queues a query that updates `bloat`, if one is due. The caller must wait for
  * the transaction's end. */
 enum status checkpoint_moves_count_dead(struct db *db,
-                                        const struct catalog *catalog,
                                         struct checkpoint_bloat *bloat,
                                         struct diag *diag) MUST_CHECK;
 

@@ -15,16 +15,14 @@ bool code_note_is_set(struct text stored)
 }
 
 /* Queues `text` as the stored fingerprint, and frees the buffer. */
-static enum status store(struct db *db, const struct catalog *catalog,
-                         struct consumer_row *row, struct buffer *text,
-                         struct diag *diag)
+static enum status store(struct db *db, struct consumer_row *row,
+                         struct buffer *text, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(row->id),
-                                      db_text_value(buffer_text(text)),
-                                      db_string(row->fingerprint)};
     enum status status = db_queue(
-        db, catalog_sql(catalog, SQL_CONSUMER_SET_FINGERPRINT), params, 3, 1,
-        -1, diag);
+        db,
+        SQL(CONSUMER_SET_FINGERPRINT, db_string(row->id),
+            db_text_value(buffer_text(text)), db_string(row->fingerprint)),
+        1, -1, diag);
 
     if (status == STATUS_OK)
         (void)snprintf(row->fingerprint, sizeof(row->fingerprint), TEXT_FORMAT,
@@ -37,8 +35,8 @@ static enum status store(struct db *db, const struct catalog *catalog,
  * only to hold the note. */
 #define NO_HALF ";-,-,-"
 
-enum status code_note_clear(struct db *db, const struct catalog *catalog,
-                            struct consumer_row *row, struct diag *diag)
+enum status code_note_clear(struct db *db, struct consumer_row *row,
+                            struct diag *diag)
 {
     const char *stored = row->fingerprint, *half = strstr(stored, NO_HALF);
     struct buffer text = BUFFER_EMPTY;
@@ -49,11 +47,11 @@ enum status code_note_clear(struct db *db, const struct catalog *catalog,
         &text, stored,
         (size_t)((half != NULL ? half : strrchr(stored, ',')) - stored));
     buffer_append_string(&text, half != NULL ? "" : ",-");
-    return store(db, catalog, row, &text, diag);
+    return store(db, row, &text, diag);
 }
 
-static enum status set(struct db *db, const struct catalog *catalog,
-                       struct consumer_row *row, int64_t sum, struct diag *diag)
+static enum status set(struct db *db, struct consumer_row *row, int64_t sum,
+                       struct diag *diag)
 {
     const char *stored = row->fingerprint;
     struct buffer text = BUFFER_EMPTY;
@@ -63,7 +61,7 @@ static enum status set(struct db *db, const struct catalog *catalog,
     else
         buffer_printf(&text, "%s" NO_HALF, stored);
     buffer_printf(&text, ",+%lld", (long long)sum);
-    return store(db, catalog, row, &text, diag);
+    return store(db, row, &text, diag);
 }
 
 static bool is_other_code(enum fingerprint_verdict verdict)
@@ -74,14 +72,13 @@ static bool is_other_code(enum fingerprint_verdict verdict)
 
 /* A note with the checkpoint sum 0 is permanent, because it never matches the
  * checkpoints of a projection that has data. */
-enum status code_note_keep(struct db *db, const struct catalog *catalog,
-                           struct consumer_row *row,
+enum status code_note_keep(struct db *db, struct consumer_row *row,
                            const struct fingerprint *declared,
                            struct diag *diag)
 {
     if (!is_other_code(registry_verdict(row, declared)))
         return STATUS_OK;
-    return set(db, catalog, row, 0, diag);
+    return set(db, row, 0, diag);
 }
 
 static struct text without_positions(struct text stored)
@@ -97,8 +94,7 @@ bool code_note_is_same(struct text a, struct text b)
     return text_equal(without_positions(a), without_positions(b));
 }
 
-enum status code_note_deploy(struct db *db, const struct catalog *catalog,
-                             struct consumer_row *row,
+enum status code_note_deploy(struct db *db, struct consumer_row *row,
                              const struct fingerprint *declared,
                              struct diag *diag)
 {
@@ -111,10 +107,8 @@ enum status code_note_deploy(struct db *db, const struct catalog *catalog,
 
     if (marked ? verdict != FINGERPRINT_EQUAL : !is_other_code(verdict))
         return STATUS_OK;
-    status = db_query_int64(db, catalog_sql(catalog, SQL_CHECKPOINT_SUM), &id,
-                            1, &sum, &found, diag);
+    status = db_query_int64(db, SQL(CHECKPOINT_SUM, id), &sum, &found, diag);
     if (status != STATUS_OK || (marked && strtoll(last + 1, NULL, 10) != sum))
         return status;
-    return marked ? code_note_clear(db, catalog, row, diag)
-                  : set(db, catalog, row, sum, diag);
+    return marked ? code_note_clear(db, row, diag) : set(db, row, sum, diag);
 }

@@ -18,15 +18,13 @@ bool code_note_is_set(struct text stored);
  * stored fingerprint sets the note. Deploying the original code again removes
  * the note, if no checkpoint has moved since. CONFLICT if the row has
  * changed. */
-enum status code_note_deploy(struct db *db, const struct catalog *catalog,
-                             struct consumer_row *row,
+enum status code_note_deploy(struct db *db, struct consumer_row *row,
                              const struct fingerprint *declared,
                              struct diag *diag) MUST_CHECK;
 
 /** Sets a note that only a rebuild removes, if `declared` has other code than
  * the stored fingerprint. For changes that move no checkpoint. */
-enum status code_note_keep(struct db *db, const struct catalog *catalog,
-                           struct consumer_row *row,
+enum status code_note_keep(struct db *db, struct consumer_row *row,
                            const struct fingerprint *declared,
                            struct diag *diag) MUST_CHECK;
 
@@ -34,8 +32,7 @@ enum status code_note_keep(struct db *db, const struct catalog *catalog,
 bool code_note_is_same(struct text a, struct text b);
 
 /** Removes the note, for a rebuild. */
-enum status code_note_clear(struct db *db, const struct catalog *catalog,
-                            struct consumer_row *row,
+enum status code_note_clear(struct db *db, struct consumer_row *row,
                             struct diag *diag) MUST_CHECK;
 
 #endif

@@ -294,18 +294,18 @@ static int64_t copies_wanted(const struct dead_letter_filter *filter,
            filter->id != NULL || filter->search.text != NULL;
 }
 
-static enum status read_rows(struct db *db, const struct db_sql *statement,
-                             const struct db_value *params, size_t nparams,
+static enum status read_rows(struct db *db, struct db_statement statement,
                              struct reading *r, struct diag *diag)
 {
-    struct db_sql sql = *statement;
+    struct db_sql sql = *db_resolve(db, statement);
     struct db_rows *rows;
     bool more = false;
     enum status status;
 
     *r->letters = (struct letters){.items = NULL};
     sql.large = true; /* rows may include payloads */
-    status = db_query(db, &sql, params, nparams, &rows, diag);
+    statement.sql = &sql;
+    status = db_query(db, statement, &rows, diag);
     if (status != STATUS_OK)
         return status;
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more)
@@ -347,7 +347,7 @@ static enum status add_count(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status dead_letters_read(struct db *db, const struct catalog *catalog,
+enum status dead_letters_read(struct db *db,
                               const struct dead_letter_filter *filter,
                               size_t limit, enum dead_letter_detail detail,
                               struct arena *arena, struct letters *letters,
@@ -379,16 +379,17 @@ enum status dead_letters_read(struct db *db, const struct catalog *catalog,
         };
 
         params[FILTER_PARAMS + 4] = db_integer(rows);
-        status = read_rows(db, catalog_sql(catalog, SQL_LETTERS_READ), params,
-                           FILTER_PARAMS + 5, &r, diag);
+        status = read_rows(
+            db, DB_BIND_N(SQL_LETTERS_READ, params, FILTER_PARAMS + 5), &r,
+            diag);
         if (status != STATUS_OK || letters->more || r.rows < rows)
             break;
     }
     if (status != STATUS_OK || !paged || (!letters->more && from == &start))
         return status;
     letters->total = 0;
-    return db_rows_each(db, catalog_sql(catalog, SQL_LETTERS_COUNT), params, 2,
-                        add_count, &letters->total, diag);
+    return db_rows_each(db, DB_BIND_N(SQL_LETTERS_COUNT, params, 2), add_count,
+                        &letters->total, diag);
 }
 
 /* --- spans ---------------------------------------------------------------- */
@@ -402,22 +403,19 @@ static enum status take_end(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status dead_letter_span_cut(struct db *db, const struct catalog *catalog,
-                                 struct dead_letter_span *span,
+enum status dead_letter_span_cut(struct db *db, struct dead_letter_span *span,
                                  const char *word, int64_t rows,
                                  struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(span->consumer_id), db_string(span->source),
-        db_integer(span->after),      db_integer(span->through),
-        db_integer(rows - 1),         db_string(word),
-    };
-
-    return db_rows_each(db, catalog_sql(catalog, SQL_LETTERS_PAGE_END), params,
-                        6, take_end, span, diag);
+    return db_rows_each(db,
+                        SQL(LETTERS_PAGE_END, db_string(span->consumer_id),
+                            db_string(span->source), db_integer(span->after),
+                            db_integer(span->through), db_integer(rows - 1),
+                            db_string(word)),
+                        take_end, span, diag);
 }
 
-enum status dead_letter_span_read(struct db *db, const struct catalog *catalog,
+enum status dead_letter_span_read(struct db *db,
                                   const struct dead_letter_filter *filter,
                                   const struct dead_letter_span *span,
                                   enum dead_letter_detail detail,
@@ -438,6 +436,6 @@ enum status dead_letter_span_read(struct db *db, const struct catalog *catalog,
     params[FILTER_PARAMS] = db_string(span->source);
     params[FILTER_PARAMS + 1] = db_integer(span->after);
     params[FILTER_PARAMS + 2] = db_integer(span->through);
-    return read_rows(db, catalog_sql(catalog, SQL_LETTERS_PAGE), params,
-                     FILTER_PARAMS + 3, &r, diag);
+    return read_rows(db, DB_BIND_N(SQL_LETTERS_PAGE, params, FILTER_PARAMS + 3),
+                     &r, diag);
 }

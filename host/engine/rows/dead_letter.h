@@ -7,7 +7,7 @@
 #define HOST_ENGINE_ROWS_DEAD_LETTER_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "driver/db/search.h"
 #include "store/topic/message.h"
 
@@ -76,7 +76,7 @@ enum dead_letter_detail {
 
 /** Reads the first `limit` dead letters into `arena`, ordered by consumer and
  * position. */
-enum status dead_letters_read(struct db *db, const struct catalog *catalog,
+enum status dead_letters_read(struct db *db,
                               const struct dead_letter_filter *filter,
                               size_t limit, enum dead_letter_detail detail,
                               struct arena *arena, struct letters *letters,
@@ -91,13 +91,12 @@ struct dead_letter_span {
 
 /** Shortens a span to about `rows` rows with the status `word` (NULL: any). It
  * never splits the rows of one message. */
-enum status dead_letter_span_cut(struct db *db, const struct catalog *catalog,
-                                 struct dead_letter_span *span,
+enum status dead_letter_span_cut(struct db *db, struct dead_letter_span *span,
                                  const char *word, int64_t rows,
                                  struct diag *diag) MUST_CHECK;
 
 /** Reads a span's dead letters by position. Ignores filter->consumer_id. */
-enum status dead_letter_span_read(struct db *db, const struct catalog *catalog,
+enum status dead_letter_span_read(struct db *db,
                                   const struct dead_letter_filter *filter,
                                   const struct dead_letter_span *span,
                                   enum dead_letter_detail detail,

@@ -95,16 +95,16 @@ static enum status take_row(struct db_rows *rows, struct arena *arena,
     return STATUS_OK;
 }
 
-enum status deadline_due(struct db *db, const struct catalog *catalog,
-                         const char *saga_type, const struct leases *leases,
-                         int64_t now_us, size_t limit, size_t byte_limit,
-                         struct arena *arena, struct deadline **rows_out,
-                         size_t *count, bool *whole, struct diag *diag)
+enum status deadline_due(struct db *db, const char *saga_type,
+                         const struct leases *leases, int64_t now_us,
+                         size_t limit, size_t byte_limit, struct arena *arena,
+                         struct deadline **rows_out, size_t *count, bool *whole,
+                         struct diag *diag)
 {
     const struct db_value params[] = {
         db_string(saga_type), db_timestamp(now_us),
         db_integers(leases->mine, leases->count), db_integer((int64_t)limit)};
-    struct db_sql sql = *catalog_sql(catalog, SQL_DEADLINE_DUE);
+    struct db_sql sql = *db_sql_of(db, SQL_DEADLINE_DUE);
     struct deadline *list = arena_alloc(arena, limit * sizeof(*list));
     struct db_rows *rows;
     size_t bytes = 0;
@@ -114,7 +114,7 @@ enum status deadline_due(struct db *db, const struct catalog *catalog,
     *count = 0;
     *rows_out = list;
     sql.large = true; /* rows include payloads */
-    status = db_query(db, &sql, params, 4, &rows, diag);
+    status = db_query(db, DB_BIND_ALL(&sql, params), &rows, diag);
     if (status != STATUS_OK)
         return status;
     while (*count < limit && bytes < byte_limit &&
@@ -130,16 +130,16 @@ enum status deadline_due(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status deadline_next(struct db *db, const struct catalog *catalog,
-                          const char *saga_type, const struct leases *leases,
-                          int64_t *next_us, struct diag *diag)
+enum status deadline_next(struct db *db, const char *saga_type,
+                          const struct leases *leases, int64_t *next_us,
+                          struct diag *diag)
 {
-    const struct db_value params[] = {db_string(saga_type),
-                                      db_integers(leases->mine, leases->count)};
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(db, catalog_sql(catalog, SQL_DEADLINE_NEXT),
-                                  params, 2, &rows, diag);
+    enum status status = db_query(db,
+                                  SQL(DEADLINE_NEXT, db_string(saga_type),
+                                      db_integers(leases->mine, leases->count)),
+                                  &rows, diag);
 
     *next_us = INT64_MAX;
     if (status != STATUS_OK)
@@ -168,15 +168,14 @@ static enum status take_first(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status deadline_firsts(struct db *db, const struct catalog *catalog,
-                            const struct text *types, size_t count,
-                            deadline_first_fn fn, void *arg, struct diag *diag)
+enum status deadline_firsts(struct db *db, const struct text *types,
+                            size_t count, deadline_first_fn fn, void *arg,
+                            struct diag *diag)
 {
-    const struct db_value params[] = {db_texts(types, count)};
     struct firsts firsts = {count, fn, arg};
 
-    return db_rows_each(db, catalog_sql(catalog, SQL_DEADLINE_FIRSTS), params,
-                        1, take_first, &firsts, diag);
+    return db_rows_each(db, SQL(DEADLINE_FIRSTS, db_texts(types, count)),
+                        take_first, &firsts, diag);
 }
 
 /* --- writing -------------------------------------------------------------- */

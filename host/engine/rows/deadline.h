@@ -12,7 +12,6 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "engine/partition/leases.h"
 #include "engine/rows/failure.h"
@@ -62,25 +61,23 @@ enum status deadline_clock(struct db *db, const struct clock *clock,
 /** Reads the deadlines of the owned partitions that are due at `now_us`, oldest
  * first. It stops after `limit` rows or about `byte_limit` bytes, but reads at
  * least one row. *whole is true if none remain. */
-enum status deadline_due(struct db *db, const struct catalog *catalog,
-                         const char *saga_type, const struct leases *leases,
-                         int64_t now_us, size_t limit, size_t byte_limit,
-                         struct arena *arena, struct deadline **rows,
-                         size_t *count, bool *whole,
+enum status deadline_due(struct db *db, const char *saga_type,
+                         const struct leases *leases, int64_t now_us,
+                         size_t limit, size_t byte_limit, struct arena *arena,
+                         struct deadline **rows, size_t *count, bool *whole,
                          struct diag *diag) MUST_CHECK;
 
 /** Finds the earliest due time in the owned partitions, or INT64_MAX. */
-enum status deadline_next(struct db *db, const struct catalog *catalog,
-                          const char *saga_type, const struct leases *leases,
-                          int64_t *next_us, struct diag *diag) MUST_CHECK;
+enum status deadline_next(struct db *db, const char *saga_type,
+                          const struct leases *leases, int64_t *next_us,
+                          struct diag *diag) MUST_CHECK;
 
 /** Called for each saga type that has deadlines, with its index in the list and
  * its earliest due time in any partition. */
 typedef void (*deadline_first_fn)(void *arg, size_t type, int64_t due_at);
 /** Reads the earliest due time of all the saga types in one statement. */
-enum status deadline_firsts(struct db *db, const struct catalog *catalog,
-                            const struct text *types, size_t count,
-                            deadline_first_fn fn, void *arg,
+enum status deadline_firsts(struct db *db, const struct text *types,
+                            size_t count, deadline_first_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
 
 /** The new state of a deadline that failed. */

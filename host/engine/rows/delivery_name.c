@@ -102,21 +102,17 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status delivery_name_read(struct db *db, const struct catalog *catalog,
-                               const struct consumer_name *name,
+enum status delivery_name_read(struct db *db, const struct consumer_name *name,
                                const char *consumer_id, struct buffer *out,
                                struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(consumer_id), db_string(name->name), db_string(name->type)};
-
-    return db_rows_each(db, catalog_sql(catalog, SQL_DELIVERY_NAME_READ),
-                        params, 3, take_row, &(struct reading){.stored = out},
-                        diag);
+    return db_rows_each(db,
+                        SQL(DELIVERY_NAME_READ, db_string(consumer_id),
+                            db_string(name->name), db_string(name->type)),
+                        take_row, &(struct reading){.stored = out}, diag);
 }
 
-enum status delivery_name_load(struct db *db, const struct catalog *catalog,
-                               const struct consumer_name *name,
+enum status delivery_name_load(struct db *db, const struct consumer_name *name,
                                const char *consumer_id, struct buffer *out,
                                struct diag *diag)
 {
@@ -126,8 +122,8 @@ enum status delivery_name_load(struct db *db, const struct catalog *catalog,
     enum status status;
 
     buffer_clear(out);
-    status = db_rows_each(db, catalog_sql(catalog, SQL_DELIVERY_NAME_READ),
-                          params, 3, take_row, &reading, diag);
+    status = db_rows_each(db, DB_BIND_ALL(SQL_DELIVERY_NAME_READ, params),
+                          take_row, &reading, diag);
     if (status != STATUS_OK || out->len > 0)
         return status;
     /* If a renamed consumer still uses this name, use the id instead. With
@@ -137,12 +133,9 @@ enum status delivery_name_load(struct db *db, const struct catalog *catalog,
     params[1] = db_text_value(buffer_text(out));
     status = db_begin(db, diag);
     if (status == STATUS_OK)
-        status = db_queue(db, catalog_sql(catalog, SQL_DELIVERY_NAME_WRITE),
-                          params, 2, DB_ANY_ROWS, -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+        status = db_write(db, DB_BIND_N(SQL_DELIVERY_NAME_WRITE, params, 2),
+                          diag);
+    return db_end(db, status, diag);
 }
 
 enum status delivery_name_load_keyed(const struct state_table *state,

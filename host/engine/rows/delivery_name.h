@@ -49,15 +49,13 @@ bool delivery_name_is_kept(struct uuid row);
 
 /** Appends the stored delivery name, if there is one, in the caller's
  * transaction. */
-enum status delivery_name_read(struct db *db, const struct catalog *catalog,
-                               const struct consumer_name *name,
+enum status delivery_name_read(struct db *db, const struct consumer_name *name,
                                const char *consumer_id, struct buffer *out,
                                struct diag *diag) MUST_CHECK;
 
 /** Sets `out` to the delivery name of a started consumer, and stores the name
  * if none is stored yet. It runs its own transaction. */
-enum status delivery_name_load(struct db *db, const struct catalog *catalog,
-                               const struct consumer_name *name,
+enum status delivery_name_load(struct db *db, const struct consumer_name *name,
                                const char *consumer_id, struct buffer *out,
                                struct diag *diag) MUST_CHECK;
 

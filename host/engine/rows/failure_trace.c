@@ -202,9 +202,8 @@ static enum status take_trace(void *arg, struct db_rows *row, struct diag *diag)
 }
 
 /* Reads the wanted traces, and releases `r`. */
-static enum status read_wanted(struct db *db, const struct catalog *catalog,
-                               enum trace_owner owner, struct reading *r,
-                               struct diag *diag)
+static enum status read_wanted(struct db *db, enum trace_owner owner,
+                               struct reading *r, struct diag *diag)
 {
     const struct db_value params[] = {db_texts(r->ids, r->count),
                                       position_of(owner)};
@@ -212,18 +211,17 @@ static enum status read_wanted(struct db *db, const struct catalog *catalog,
     enum status status = STATUS_OK;
 
     if (r->count > 0)
-        status = db_rows_each(
-            db,
-            catalog_sql(catalog, of_message ? SQL_FAILURE_TRACE_READ
-                                            : SQL_FAILURE_TRACE_BY_IDS),
-            params, of_message ? 1 : 2, take_trace, r, diag);
+        status = db_rows_each(db,
+                              DB_BIND_N(of_message ? SQL_FAILURE_TRACE_READ
+                                                   : SQL_FAILURE_TRACE_BY_IDS,
+                                        params, of_message ? 1 : 2),
+                              take_trace, r, diag);
     map_free(&r->by_id);
     return status;
 }
 
-enum status failure_trace_read(struct db *db, const struct catalog *catalog,
-                               struct letters *letters, struct arena *arena,
-                               struct diag *diag)
+enum status failure_trace_read(struct db *db, struct letters *letters,
+                               struct arena *arena, struct diag *diag)
 {
     struct reading r = {.by_id = MAP_EMPTY, .arena = arena};
 
@@ -233,12 +231,10 @@ enum status failure_trace_read(struct db *db, const struct catalog *catalog,
         for (size_t k = 0; l->reason != NULL && k < l->nrows; k++)
             want(&r, text_of(l->rows[k].id), l->reason, &l->trace);
     }
-    return read_wanted(db, catalog, TRACE_OF_MESSAGE, &r, diag);
+    return read_wanted(db, TRACE_OF_MESSAGE, &r, diag);
 }
 
-enum status failure_trace_read_rows(struct db *db,
-                                    const struct catalog *catalog,
-                                    enum trace_owner owner,
+enum status failure_trace_read_rows(struct db *db, enum trace_owner owner,
                                     struct failed_row *rows, size_t count,
                                     struct arena *arena, struct diag *diag)
 {
@@ -248,7 +244,7 @@ enum status failure_trace_read_rows(struct db *db,
         if (rows[i].reason != NULL)
             want(&r, id_text(&rows[i].id, arena), rows[i].reason,
                  &rows[i].trace);
-    return read_wanted(db, catalog, owner, &r, diag);
+    return read_wanted(db, owner, &r, diag);
 }
 
 /* --- sweeping ------------------------------------------------------------- */
@@ -258,23 +254,22 @@ enum table_id failure_trace_owner_table(enum trace_owner owner)
     return OWNERS[owner].table;
 }
 
-static enum status sweep_messages(struct db *db, const struct catalog *catalog,
-                                  struct trace_sweep *sweep, int64_t limit,
-                                  bool *more, struct diag *diag)
+static enum status sweep_messages(struct db *db, struct trace_sweep *sweep,
+                                  int64_t limit, bool *more, struct diag *diag)
 {
     struct db_value params[] = {db_integer(sweep->after_position),
                                 db_integer(limit)};
     int64_t through = 0;
     bool found = false;
     enum status status = db_query_int64(
-        db, catalog_sql(catalog, OWNERS[sweep->owner].page), params, 2,
-        &through, &found, diag);
+        db, DB_BIND_ALL(OWNERS[sweep->owner].page, params), &through, &found,
+        diag);
 
     params[1] = db_integer(through);
     *more = through > 0;
     if (status == STATUS_OK && *more)
-        status = db_execute(db, catalog_sql(catalog, SQL_FAILURE_TRACE_SWEEP),
-                            params, 2, NULL, diag);
+        status = db_execute(db, DB_BIND_ALL(SQL_FAILURE_TRACE_SWEEP, params),
+                            NULL, diag);
     if (status == STATUS_OK)
         sweep->after_position = through;
     return status;
@@ -306,38 +301,34 @@ static enum status take_unused(void *arg, struct db_rows *row,
 
 /* Reads before it deletes, because a DELETE with a subquery can wait for the
  * row of a running job. */
-static enum status sweep_rows(struct db *db, const struct catalog *catalog,
-                              struct trace_sweep *sweep, int64_t limit,
-                              bool *more, struct diag *diag)
+static enum status sweep_rows(struct db *db, struct trace_sweep *sweep,
+                              int64_t limit, bool *more, struct diag *diag)
 {
     struct db_value params[] = {db_uuid(sweep->after_id),
                                 position_of(sweep->owner), db_integer(limit)};
     struct page page = {.arena = ARENA_EMPTY};
     enum status status = db_rows_each(
-        db, catalog_sql(catalog, OWNERS[sweep->owner].page), params, 3,
-        take_unused, &page, diag);
+        db, DB_BIND_ALL(OWNERS[sweep->owner].page, params), take_unused, &page,
+        diag);
 
     params[0] = db_texts(page.unused, page.nunused);
     *more = page.seen == limit;
     if (status == STATUS_OK && page.nunused > 0)
-        status = db_execute(db, catalog_sql(catalog, SQL_FAILURE_TRACE_DELETE),
-                            params, 2, NULL, diag);
+        status = db_execute(db, DB_BIND_N(SQL_FAILURE_TRACE_DELETE, params, 2),
+                            NULL, diag);
     if (status == STATUS_OK)
         sweep->after_id = page.last;
     arena_free(&page.arena);
     return status;
 }
 
-enum status failure_trace_sweep(struct db *db, const struct catalog *catalog,
-                                struct trace_sweep *sweep, int64_t limit,
-                                struct diag *diag)
+enum status failure_trace_sweep(struct db *db, struct trace_sweep *sweep,
+                                int64_t limit, struct diag *diag)
 {
     bool more = false;
     enum status status = sweep->owner == TRACE_OF_MESSAGE
-                             ? sweep_messages(db, catalog, sweep, limit, &more,
-                                              diag)
-                             : sweep_rows(db, catalog, sweep, limit, &more,
-                                          diag);
+                             ? sweep_messages(db, sweep, limit, &more, diag)
+                             : sweep_rows(db, sweep, limit, &more, diag);
 
     if (status == STATUS_OK && !more)
         *sweep = (struct trace_sweep){.owner = sweep->owner + 1};

@@ -22,8 +22,8 @@ enum status failure_trace_write(struct db *db, const struct names *names,
                                 struct diag *diag) MUST_CHECK;
 
 /** Sets the `trace` of each dead letter that has one, allocated in `arena`. */
-enum status failure_trace_read(struct db *db, const struct catalog *catalog,
-                               struct letters *letters, struct arena *arena,
+enum status failure_trace_read(struct db *db, struct letters *letters,
+                               struct arena *arena,
                                struct diag *diag) MUST_CHECK;
 
 /** The owner of a trace. Except for a message, the negated value is stored as
@@ -51,9 +51,7 @@ enum status failure_trace_write_rows(struct db *db, const struct names *names,
                                      struct diag *diag) MUST_CHECK;
 
 /** Sets the `trace` of each row that has one, allocated in `arena`. */
-enum status failure_trace_read_rows(struct db *db,
-                                    const struct catalog *catalog,
-                                    enum trace_owner owner,
+enum status failure_trace_read_rows(struct db *db, enum trace_owner owner,
                                     struct failed_row *rows, size_t count,
                                     struct arena *arena,
                                     struct diag *diag) MUST_CHECK;
@@ -70,8 +68,7 @@ enum table_id failure_trace_owner_table(enum trace_owner owner);
 
 /** Checks about `limit` more traces, and deletes those whose failures are gone.
  * Advances `sweep`, to the next owner after the last page. */
-enum status failure_trace_sweep(struct db *db, const struct catalog *catalog,
-                                struct trace_sweep *sweep, int64_t limit,
-                                struct diag *diag) MUST_CHECK;
+enum status failure_trace_sweep(struct db *db, struct trace_sweep *sweep,
+                                int64_t limit, struct diag *diag) MUST_CHECK;
 
 #endif

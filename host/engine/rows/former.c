@@ -27,8 +27,7 @@ const char *former_name_of(const struct consumer_name *name,
     return text;
 }
 
-enum status former_write(struct db *db, const struct catalog *catalog,
-                         const char *name, const char *successor,
+enum status former_write(struct db *db, const char *name, const char *successor,
                          struct diag *diag)
 {
     char id[ID_SIZE];
@@ -38,12 +37,10 @@ enum status former_write(struct db *db, const struct catalog *catalog,
     make_id(name, id);
     params[0] = db_string(id);
     params[1] = db_string(successor);
-    status = db_execute(db, catalog_sql(catalog, SQL_EPOCHS_CLEAR), params, 1,
-                        NULL, diag);
+    status = db_execute(db, SQL(EPOCHS_CLEAR, params[0]), NULL, diag);
     if (status != STATUS_OK || successor == NULL)
         return status;
-    return db_execute(db, catalog_sql(catalog, SQL_FORMER_INSERT), params, 2,
-                      NULL, diag);
+    return db_execute(db, DB_BIND_N(SQL_FORMER_INSERT, params, 2), NULL, diag);
 }
 
 struct reading {
@@ -61,8 +58,7 @@ static enum status take_successor(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-enum status former_read(struct db *db, const struct catalog *catalog,
-                        const char *name, struct arena *arena,
+enum status former_read(struct db *db, const char *name, struct arena *arena,
                         const char **successor, struct diag *diag)
 {
     struct reading reading = {arena, successor};
@@ -72,6 +68,6 @@ enum status former_read(struct db *db, const struct catalog *catalog,
     make_id(name, id);
     param = db_string(id);
     *successor = NULL;
-    return db_rows_each(db, catalog_sql(catalog, SQL_FORMER_READ), &param, 1,
-                        take_successor, &reading, diag);
+    return db_rows_each(db, SQL(FORMER_READ, param), take_successor, &reading,
+                        diag);
 }

@@ -19,13 +19,11 @@ const char *former_name_of(const struct consumer_name *name,
 
 /** Replaces the record of `name`. The successor is the new name, or `name`
  * itself after an unsubscribe. A NULL successor removes the record. */
-enum status former_write(struct db *db, const struct catalog *catalog,
-                         const char *name, const char *successor,
+enum status former_write(struct db *db, const char *name, const char *successor,
                          struct diag *diag) MUST_CHECK;
 
 /** Sets *successor to a copy in `arena`, or to NULL if there is no record. */
-enum status former_read(struct db *db, const struct catalog *catalog,
-                        const char *name, struct arena *arena,
+enum status former_read(struct db *db, const char *name, struct arena *arena,
                         const char **successor, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -37,12 +37,11 @@ enum status holes_read(const struct hole_owner *owner, size_t limit,
                        struct arena *arena, struct hole **holes, size_t *count,
                        struct diag *diag)
 {
-    const struct db_value params[] = {db_string(owner->consumer_id),
-                                      db_string(owner->source),
-                                      db_integer((int64_t)limit)};
     struct hole_list list = {.arena = arena};
     enum status status = db_rows_each(
-        owner->db, catalog_sql(owner->catalog, SQL_HOLE_LIST), params, 3,
+        owner->db,
+        SQL(HOLE_LIST, db_string(owner->consumer_id), db_string(owner->source),
+            db_integer((int64_t)limit)),
         take_hole, &list, diag);
 
     *holes = list.holes;
@@ -90,25 +89,24 @@ enum status holes_clear(const struct hole_owner *owner, int64_t through,
 
     if (topic_table_source(owner->source) == NULL)
         return STATUS_OK;
-    return db_queue(owner->db, catalog_sql(owner->catalog, SQL_HOLE_CLEAR),
-                    params, 3, DB_ANY_ROWS, -1, diag);
+    return db_write(owner->db, DB_BIND_ALL(SQL_HOLE_CLEAR, params), diag);
 }
 
-enum status holes_move(struct db *db, const struct catalog *catalog,
-                       const char *from, const char *to, struct diag *diag)
+enum status holes_move(struct db *db, const char *from, const char *to,
+                       struct diag *diag)
 {
     const struct db_value params[] = {db_string(from), db_string(to)};
     int64_t checkpoints = 0;
     bool found;
-    enum status status = db_query_int64(db,
-                                        catalog_sql(catalog, SQL_HOLE_POSSIBLE),
-                                        params, 1, &checkpoints, &found, diag);
+    enum status status = db_query_int64(db, SQL(HOLE_POSSIBLE, params[0]),
+                                        &checkpoints, &found, diag);
 
     if (status != STATUS_OK || checkpoints == 0)
         return status;
-    return db_execute(
-        db, catalog_sql(catalog, to != NULL ? SQL_HOLE_MOVE : SQL_HOLE_FORGET),
-        params, to != NULL ? 2 : 1, NULL, diag);
+    return db_execute(db,
+                      DB_BIND_N(to != NULL ? SQL_HOLE_MOVE : SQL_HOLE_FORGET,
+                                params, to != NULL ? 2 : 1),
+                      NULL, diag);
 }
 
 bool holes_contain(const struct hole *holes, size_t count, int64_t position,

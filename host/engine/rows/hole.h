@@ -6,7 +6,7 @@
 #ifndef HOST_ENGINE_ROWS_HOLE_H
 #define HOST_ENGINE_ROWS_HOLE_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "store/schema/names.h"
 #include "store/topic/event_page.h"
 
@@ -20,7 +20,6 @@ struct hole {
 /** The consumer and source that holes belong to. */
 struct hole_owner {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     const char *consumer_id, *source;
 };
@@ -44,8 +43,7 @@ enum status holes_clear(const struct hole_owner *owner, int64_t through,
 
 /** Gives all holes of a consumer to the consumer `to`, or deletes them if `to`
  * is NULL. Call it while `from` still has its checkpoints. */
-enum status holes_move(struct db *db, const struct catalog *catalog,
-                       const char *from, const char *to,
+enum status holes_move(struct db *db, const char *from, const char *to,
                        struct diag *diag) MUST_CHECK;
 
 /** Whether the partition has passed the position in one of the holes. */

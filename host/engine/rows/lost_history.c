@@ -28,14 +28,13 @@ enum status lost_history_read(const struct lost_history *h, const char *topic,
     struct high_water_mark mark = {.start = 0};
     struct state_table state;
     const char *accepted = NULL;
-    enum status status = topic_mark_read(h->topics, h->db, h->catalog, topic,
-                                         &mark, diag);
+    enum status status = topic_mark_read(h->topics, h->db, topic, &mark, diag);
 
     *through = mark.start;
     if (status != STATUS_OK || mark.start == 0 ||
         topic_table_source(topic) == NULL)
         return status;
-    status = state_table_open(&state, h->db, h->catalog, h->names, diag);
+    status = state_table_open(&state, h->db, h->names, diag);
     if (status == STATUS_OK)
         status = state_table_get(&state, KIND, name_of(h, &arena), topic,
                                  &arena, &accepted, diag);
@@ -73,8 +72,7 @@ enum status lost_history_accept(const struct lost_history *h,
     struct arena arena = ARENA_EMPTY;
     struct state_table state;
     char value[24];
-    enum status status = state_table_open(&state, h->db, h->catalog, h->names,
-                                          diag);
+    enum status status = state_table_open(&state, h->db, h->names, diag);
 
     (void)snprintf(value, sizeof(value), "%lld", (long long)start);
     if (status == STATUS_OK && state.writable)
@@ -85,8 +83,7 @@ enum status lost_history_accept(const struct lost_history *h,
     arena_free(&arena);
     if (status != STATUS_OK || start == 0)
         return status;
-    return db_queue(h->db, catalog_sql(h->catalog, SQL_CHECKPOINT_SEEK), params,
-                    3, DB_ANY_ROWS, -1, diag);
+    return db_write(h->db, DB_BIND_ALL(SQL_CHECKPOINT_SEEK, params), diag);
 }
 
 enum status lost_history_move(const struct lost_history *h, const char *to,
@@ -96,8 +93,7 @@ enum status lost_history_move(const struct lost_history *h, const char *to,
     struct state_table state;
     struct state_row *rows = NULL;
     size_t count = 0;
-    enum status status = state_table_open(&state, h->db, h->catalog, h->names,
-                                          diag);
+    enum status status = state_table_open(&state, h->db, h->names, diag);
 
     if (status == STATUS_OK && state.writable)
         status = state_table_list(&state, KIND, h->projection, &arena, &rows,

@@ -14,7 +14,6 @@
 struct lost_history {
     const struct topics *topics; /* needed only to read and check */
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     const char *projection; /* or its shadow */
 };

@@ -91,16 +91,15 @@ static enum status take_owner(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status owner_read(struct db *db, const struct catalog *catalog,
-                       const struct consumer_name *name, struct owner *owner,
-                       struct diag *diag)
+enum status owner_read(struct db *db, const struct consumer_name *name,
+                       struct owner *owner, struct diag *diag)
 {
     const struct db_value params[] = {db_string(name->type),
                                       db_string(name->name)};
 
     *owner = (struct owner){.role = OWNER_NONE};
-    return db_rows_each(db, catalog_sql(catalog, SQL_OWNER_READ), params, 2,
-                        take_owner, owner, diag);
+    return db_rows_each(db, DB_BIND_ALL(SQL_OWNER_READ, params), take_owner,
+                        owner, diag);
 }
 
 bool owner_equal(const struct owner *a, const struct owner *b)
@@ -186,69 +185,58 @@ enum status owner_awaited_write(const struct state_table *state,
     return status;
 }
 
-enum status owner_write(struct db *db, const struct catalog *catalog,
-                        const struct owner *owner, bool replace,
+enum status owner_write(struct db *db, const struct owner *owner, bool replace,
                         struct diag *diag)
 {
     char stored[DIGEST_LEN + 1];
 
     owner_encode(owner, stored);
-    return db_queue(db, catalog_sql(catalog, SQL_OWNER_WRITE),
-                    (const struct db_value[]){db_string(owner->consumer_id),
-                                              db_string(stored),
-                                              db_boolean(replace)},
-                    3, DB_ANY_ROWS, -1, diag);
+    return db_write(db,
+                    SQL(OWNER_WRITE, db_string(owner->consumer_id),
+                        db_string(stored), db_boolean(replace)),
+                    diag);
 }
 
-enum status owner_deploy(struct db *db, const struct catalog *catalog,
-                         const char *consumer_id, const char *version,
-                         bool replace, struct diag *diag)
+enum status owner_deploy(struct db *db, const char *consumer_id,
+                         const char *version, bool replace, struct diag *diag)
 {
     const struct owner owner = owner_deployed(consumer_id, version);
 
-    return owner_write(db, catalog, &owner, replace, diag);
+    return owner_write(db, &owner, replace, diag);
 }
 
-enum status owner_set_reserved(struct db *db, const struct catalog *catalog,
-                               const char *consumer_id, bool reserved,
-                               struct diag *diag)
+enum status owner_set_reserved(struct db *db, const char *consumer_id,
+                               bool reserved, struct diag *diag)
 {
     const struct db_value params[] = {db_string(consumer_id),
                                       db_string(reserved ? RESERVED : "")};
 
-    return db_queue(db, catalog_sql(catalog, SQL_OWNER_RESERVE), params, 2,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db, DB_BIND_ALL(SQL_OWNER_RESERVE, params), diag);
 }
 
-enum status owner_forget(struct db *db, const struct catalog *catalog,
-                         const char *consumer_id, struct diag *diag)
+enum status owner_forget(struct db *db, const char *consumer_id,
+                         struct diag *diag)
 {
-    const struct db_value id = db_string(consumer_id);
-
-    return db_queue(db, catalog_sql(catalog, SQL_OWNER_DELETE), &id, 1,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db, SQL(OWNER_DELETE, db_string(consumer_id)), diag);
 }
 
-enum status owner_await(struct db *db, const struct catalog *catalog,
-                        const char *consumer_id, const char *reason,
-                        struct diag *diag)
+enum status owner_await(struct db *db, const char *consumer_id,
+                        const char *reason, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id),
-                                      db_string(reason)};
-
-    return db_queue(db, catalog_sql(catalog, SQL_OWNER_AWAITED), params, 2,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(
+        db, SQL(OWNER_AWAITED, db_string(consumer_id), db_string(reason)),
+        diag);
 }
 
-enum status owner_each_abandoned(struct db *db, const struct catalog *catalog,
-                                 db_row_fn fn, void *arg, struct diag *diag)
+enum status owner_each_abandoned(struct db *db, db_row_fn fn, void *arg,
+                                 struct diag *diag)
 {
     int64_t now = 0;
     enum status status = db_now(db, &now, diag);
-    const struct db_value since = db_timestamp(now - AWAITED_US);
 
     if (status != STATUS_OK)
         return status;
-    return db_rows_each(db, catalog_sql(catalog, SQL_OWNER_ABANDONED), &since,
-                        1, fn, arg, diag);
+    return db_rows_each(db,
+                        SQL(OWNER_ABANDONED, db_timestamp(now - AWAITED_US)),
+                        fn, arg, diag);
 }

@@ -42,9 +42,8 @@ struct owner {
 /** An owner with the role OWNER_DEPLOYED. */
 struct owner owner_deployed(const char *consumer_id, const char *version);
 
-enum status owner_read(struct db *db, const struct catalog *catalog,
-                       const struct consumer_name *name, struct owner *owner,
-                       struct diag *diag) MUST_CHECK;
+enum status owner_read(struct db *db, const struct consumer_name *name,
+                       struct owner *owner, struct diag *diag) MUST_CHECK;
 
 /** Convert from and to the stored text, which has at most DIGEST_LEN bytes. */
 void owner_decode(struct text stored, struct owner *owner);
@@ -93,30 +92,27 @@ enum status owner_awaited_write(const struct state_table *state,
 /** Queues the write of the owner. Without `replace`, a stored owner stays. The
  * caller must also fence running hosts, by the epoch, the state or the leases.
  */
-enum status owner_write(struct db *db, const struct catalog *catalog,
-                        const struct owner *owner, bool replace,
+enum status owner_write(struct db *db, const struct owner *owner, bool replace,
                         struct diag *diag) MUST_CHECK;
 
 /** The same for the result of owner_deployed. */
-enum status owner_deploy(struct db *db, const struct catalog *catalog,
-                         const char *consumer_id, const char *version,
-                         bool replace, struct diag *diag) MUST_CHECK;
+enum status owner_deploy(struct db *db, const char *consumer_id,
+                         const char *version, bool replace,
+                         struct diag *diag) MUST_CHECK;
 
 /** Queues the write of `is_reserved`, which owner_write leaves alone. */
-enum status owner_set_reserved(struct db *db, const struct catalog *catalog,
-                               const char *consumer_id, bool reserved,
-                               struct diag *diag) MUST_CHECK;
+enum status owner_set_reserved(struct db *db, const char *consumer_id,
+                               bool reserved, struct diag *diag) MUST_CHECK;
 
 /** Queues the deletion of the owner of a consumer that is being deleted. */
-enum status owner_forget(struct db *db, const struct catalog *catalog,
-                         const char *consumer_id, struct diag *diag) MUST_CHECK;
+enum status owner_forget(struct db *db, const char *consumer_id,
+                         struct diag *diag) MUST_CHECK;
 
 /** Queues the record that this host cannot run the consumer, although no other
  * host does. The record expires unless it is repeated every few seconds. A NULL
  * reason stands for OWNER_ABANDONED. */
-enum status owner_await(struct db *db, const struct catalog *catalog,
-                        const char *consumer_id, const char *reason,
-                        struct diag *diag) MUST_CHECK;
+enum status owner_await(struct db *db, const char *consumer_id,
+                        const char *reason, struct diag *diag) MUST_CHECK;
 
 /** Why a consumer of owner_each_abandoned has stopped, and the remedy. */
 #define OWNER_ABANDONED                                                        \
@@ -127,8 +123,7 @@ enum status owner_await(struct db *db, const struct catalog *catalog,
 /** Calls `fn` with the type, the name and the reason, as columns 0 to 2, of
  * each consumer that has a current record of owner_await and that no host runs.
  */
-enum status owner_each_abandoned(struct db *db, const struct catalog *catalog,
-                                 db_row_fn fn, void *arg,
+enum status owner_each_abandoned(struct db *db, db_row_fn fn, void *arg,
                                  struct diag *diag) MUST_CHECK;
 
 #endif

@@ -100,8 +100,7 @@ static enum status fingerprint_take(struct db_rows *rows,
     return STATUS_OK;
 }
 
-enum status registry_read(struct db *db, const struct catalog *catalog,
-                          const struct consumer_name *name,
+enum status registry_read(struct db *db, const struct consumer_name *name,
                           struct consumer_row *row, struct diag *diag)
 {
     const struct db_value params[] = {db_string(name->type),
@@ -111,8 +110,7 @@ enum status registry_read(struct db *db, const struct catalog *catalog,
     enum status status;
 
     *row = (struct consumer_row){.exists = false};
-    status = db_query(db, catalog_sql(catalog, SQL_CONSUMER_READ), params, 2,
-                      &rows, diag);
+    status = db_query(db, DB_BIND_ALL(SQL_CONSUMER_READ, params), &rows, diag);
     if (status != STATUS_OK)
         return status;
     status = db_next(rows, &more, diag);
@@ -130,13 +128,12 @@ enum status registry_read(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status registry_states(struct db *db, const struct catalog *catalog,
-                            registry_row_fn fn, void *arg, struct diag *diag)
+enum status registry_states(struct db *db, registry_row_fn fn, void *arg,
+                            struct diag *diag)
 {
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(db, catalog_sql(catalog, SQL_CONSUMER_STATES),
-                                  NULL, 0, &rows, diag);
+    enum status status = db_query(db, SQL(CONSUMER_STATES), &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -152,13 +149,12 @@ enum status registry_states(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status registry_subscribe(struct db *db, const struct catalog *catalog,
-                               const struct consumer_name *name,
+enum status registry_subscribe(struct db *db, const struct consumer_name *name,
                                const char *source, int partitions,
                                struct uuid_source *ids, int64_t now_us,
                                struct consumer_row *row, struct diag *diag)
 {
-    enum status status = registry_read(db, catalog, name, row, diag);
+    enum status status = registry_read(db, name, row, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -167,10 +163,10 @@ enum status registry_subscribe(struct db *db, const struct catalog *catalog,
             db_uuid(uuid_v7(ids, now_us)), db_string(name->type),
             db_string(name->name), db_timestamp(now_us)};
 
-        status = db_execute(db, catalog_sql(catalog, SQL_CONSUMER_INSERT),
-                            params, 4, NULL, diag);
+        status = db_execute(db, DB_BIND_ALL(SQL_CONSUMER_INSERT, params), NULL,
+                            diag);
         if (status == STATUS_OK)
-            status = registry_read(db, catalog, name, row, diag);
+            status = registry_read(db, name, row, diag);
         if (status != STATUS_OK)
             return status;
         if (!row->exists)
@@ -183,12 +179,11 @@ enum status registry_subscribe(struct db *db, const struct catalog *catalog,
     const struct db_value params[] = {db_string(row->id), db_string(source),
                                       db_integer(partitions)};
 
-    return db_execute(db, catalog_sql(catalog, SQL_CHECKPOINT_INSERT), params,
-                      3, NULL, diag);
+    return db_execute(db, DB_BIND_ALL(SQL_CHECKPOINT_INSERT, params), NULL,
+                      diag);
 }
 
-enum status registry_set_state(struct db *db, const struct catalog *catalog,
-                               const struct consumer_row *row,
+enum status registry_set_state(struct db *db, const struct consumer_row *row,
                                enum consumer_state state,
                                enum halt_reason reason, int64_t now_us,
                                struct diag *diag)
@@ -200,8 +195,8 @@ enum status registry_set_state(struct db *db, const struct catalog *catalog,
         db_timestamp(now_us)};
 
     assert((state == CONSUMER_HALTED) == (reason != HALT_NONE));
-    return db_queue(db, catalog_sql(catalog, SQL_CONSUMER_SET_STATE), params, 4,
-                    1, -1, diag);
+    return db_queue(db, DB_BIND_ALL(SQL_CONSUMER_SET_STATE, params), 1, -1,
+                    diag);
 }
 
 struct text registry_fingerprint(const struct consumer_row *row)
@@ -215,10 +210,8 @@ enum fingerprint_verdict registry_verdict(const struct consumer_row *row,
     return fingerprint_compare(registry_fingerprint(row), declared).verdict;
 }
 
-enum status registry_fingerprint_set(struct db *db,
-                                     const struct catalog *catalog,
-                                     struct consumer_row *row, const char *text,
-                                     struct diag *diag)
+enum status registry_fingerprint_set(struct db *db, struct consumer_row *row,
+                                     const char *text, struct diag *diag)
 {
     const struct db_value params[] = {
         db_string(row->id), db_string(text),
@@ -227,8 +220,8 @@ enum status registry_fingerprint_set(struct db *db,
 
     if (row->has_fingerprint && strcmp(row->fingerprint, text) == 0)
         return STATUS_OK;
-    status = db_queue(db, catalog_sql(catalog, SQL_CONSUMER_SET_FINGERPRINT),
-                      params, 3, 1, -1, diag);
+    status = db_queue(db, DB_BIND_ALL(SQL_CONSUMER_SET_FINGERPRINT, params), 1,
+                      -1, diag);
     if (status == STATUS_OK) {
         row->has_fingerprint = true;
         memcpy(row->fingerprint, text, strlen(text) + 1);
@@ -238,34 +231,30 @@ enum status registry_fingerprint_set(struct db *db,
 
 /* Stores the fingerprint, and makes that declaration the consumer's owner,
  * because the read models belong to it. */
-static enum status set_declaration(struct db *db, const struct catalog *catalog,
-                                   struct consumer_row *row,
+static enum status set_declaration(struct db *db, struct consumer_row *row,
                                    const struct fingerprint *declared,
                                    const char *text, struct diag *diag)
 {
     char version[DIGEST_LEN + 1];
-    enum status status = registry_fingerprint_set(db, catalog, row, text, diag);
+    enum status status = registry_fingerprint_set(db, row, text, diag);
 
     if (status != STATUS_OK)
         return status;
     fingerprint_version(declared, version);
-    return owner_deploy(db, catalog, row->id, version, true, diag);
+    return owner_deploy(db, row->id, version, true, diag);
 }
 
-enum status registry_fingerprint_accept(struct db *db,
-                                        const struct catalog *catalog,
-                                        struct consumer_row *row,
+enum status registry_fingerprint_accept(struct db *db, struct consumer_row *row,
                                         const struct fingerprint *declared,
                                         struct diag *diag)
 {
     char text[FINGERPRINT_MAX + 1];
 
     fingerprint_accept(registry_fingerprint(row), declared, text);
-    return set_declaration(db, catalog, row, declared, text, diag);
+    return set_declaration(db, row, declared, text, diag);
 }
 
 enum status registry_fingerprint_rebuild(struct db *db,
-                                         const struct catalog *catalog,
                                          struct consumer_row *row,
                                          const struct fingerprint *declared,
                                          struct diag *diag)
@@ -273,16 +262,14 @@ enum status registry_fingerprint_rebuild(struct db *db,
     char text[FINGERPRINT_MAX + 1];
 
     fingerprint_rebuild(registry_fingerprint(row), declared, text);
-    return set_declaration(db, catalog, row, declared, text, diag);
+    return set_declaration(db, row, declared, text, diag);
 }
 
-enum status registry_rebuilt(struct db *db, const struct catalog *catalog,
-                             const struct consumer_row *row, int64_t epoch,
-                             int64_t now_us, struct diag *diag)
+enum status registry_rebuilt(struct db *db, const struct consumer_row *row,
+                             int64_t epoch, int64_t now_us, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(row->id), db_integer(epoch),
-                                      db_timestamp(now_us)};
-
-    return db_queue(db, catalog_sql(catalog, SQL_CONSUMER_REBUILT), params, 3,
+    return db_queue(db,
+                    SQL(CONSUMER_REBUILT, db_string(row->id), db_integer(epoch),
+                        db_timestamp(now_us)),
                     1, -1, diag);
 }

@@ -6,7 +6,6 @@
 #define HOST_ENGINE_ROWS_REGISTRY_H
 
 #include "base/uuid.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "engine/rows/fingerprint.h"
 
@@ -61,8 +60,7 @@ enum status consumer_state_parse(struct text state, struct text reason,
                                  struct diag *diag) MUST_CHECK;
 
 /** Reads the row; row->exists is false when there is none. */
-enum status registry_read(struct db *db, const struct catalog *catalog,
-                          const struct consumer_name *name,
+enum status registry_read(struct db *db, const struct consumer_name *name,
                           struct consumer_row *row,
                           struct diag *diag) MUST_CHECK;
 
@@ -70,8 +68,7 @@ enum status registry_read(struct db *db, const struct catalog *catalog,
 typedef void (*registry_row_fn)(void *arg, const struct consumer_row *row);
 
 /** Reads the rows of all consumers, in one statement. */
-enum status registry_states(struct db *db, const struct catalog *catalog,
-                            registry_row_fn fn, void *arg,
+enum status registry_states(struct db *db, registry_row_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
 
 /**
@@ -79,8 +76,7 @@ enum status registry_states(struct db *db, const struct catalog *catalog,
  * partitions) if they are missing, in the caller's transaction. REFUSED if the
  * database treats the name as equal to a different, existing one.
  */
-enum status registry_subscribe(struct db *db, const struct catalog *catalog,
-                               const struct consumer_name *name,
+enum status registry_subscribe(struct db *db, const struct consumer_name *name,
                                const char *source, int partitions,
                                struct uuid_source *ids, int64_t now_us,
                                struct consumer_row *row,
@@ -100,34 +96,29 @@ enum fingerprint_verdict registry_verdict(const struct consumer_row *row,
  * transaction. The commit returns CONFLICT if the stored value differs from
  * `row`.
  */
-enum status registry_fingerprint_accept(struct db *db,
-                                        const struct catalog *catalog,
-                                        struct consumer_row *row,
+enum status registry_fingerprint_accept(struct db *db, struct consumer_row *row,
                                         const struct fingerprint *declared,
                                         struct diag *diag) MUST_CHECK;
 enum status registry_fingerprint_rebuild(struct db *db,
-                                         const struct catalog *catalog,
                                          struct consumer_row *row,
                                          const struct fingerprint *declared,
                                          struct diag *diag) MUST_CHECK;
 
 /** Queues the state after a rebuild's reset: running, with the new epoch. */
-enum status registry_rebuilt(struct db *db, const struct catalog *catalog,
-                             const struct consumer_row *row, int64_t epoch,
-                             int64_t now_us, struct diag *diag) MUST_CHECK;
+enum status registry_rebuilt(struct db *db, const struct consumer_row *row,
+                             int64_t epoch, int64_t now_us,
+                             struct diag *diag) MUST_CHECK;
 
 /** Queues the change of state and reason. */
-enum status registry_set_state(struct db *db, const struct catalog *catalog,
-                               const struct consumer_row *row,
+enum status registry_set_state(struct db *db, const struct consumer_row *row,
                                enum consumer_state state,
                                enum halt_reason reason, int64_t now_us,
                                struct diag *diag) MUST_CHECK;
 
 /** Queues the write of a fingerprint's text, and leaves the owner unchanged.
  * CONFLICT as for registry_fingerprint_accept. */
-enum status registry_fingerprint_set(struct db *db,
-                                     const struct catalog *catalog,
-                                     struct consumer_row *row, const char *text,
+enum status registry_fingerprint_set(struct db *db, struct consumer_row *row,
+                                     const char *text,
                                      struct diag *diag) MUST_CHECK;
 
 #endif

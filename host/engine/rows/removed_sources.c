@@ -37,25 +37,23 @@ static enum status take_source(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-enum status removed_sources_forget(struct db *db, const struct catalog *catalog,
-                                   const char *consumer_id,
+enum status removed_sources_forget(struct db *db, const char *consumer_id,
                                    const char *const *sources, size_t count,
                                    int64_t epoch, struct diag *diag)
 {
     struct search s = {.sources = sources, .nsources = count};
     struct db_value params[] = {db_string(consumer_id), db_null()};
-    enum status status = db_rows_each(
-        db, catalog_sql(catalog, SQL_STATUS_CHECKPOINTS), params, 1,
-        take_source, &s, diag);
+    enum status status = db_rows_each(db, SQL(STATUS_CHECKPOINTS, params[0]),
+                                      take_source, &s, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < s.nformer; i++) {
         params[1] = db_string(s.removed[i]);
-        status = checkpoint_reset(db, catalog, consumer_id, s.removed[i], epoch,
+        status = checkpoint_reset(db, consumer_id, s.removed[i], epoch,
                                   CHECKPOINT_NONE, diag);
         if (status == STATUS_OK && topic_table_source(s.removed[i]) != NULL)
             status = db_execute(
-                db, catalog_sql(catalog, SQL_UNSUBSCRIBE_CHECKPOINTS), params,
-                2, NULL, diag);
+                db, DB_BIND_ALL(SQL_UNSUBSCRIBE_CHECKPOINTS, params), NULL,
+                diag);
     }
     if (status == STATUS_OK && s.nformer > 0)
         status = db_flush(db, NULL, diag);

@@ -6,14 +6,12 @@
 #ifndef HOST_ENGINE_ROWS_REMOVED_SOURCES_H
 #define HOST_ENGINE_ROWS_REMOVED_SOURCES_H
 
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 
 /** Deletes the checkpoints of each table source that is not among `sources`,
  * and resets those of other such topics to `epoch`. The other topics stay
  * subscribed until `unsubscribe --source`. Runs in the caller's transaction. */
-enum status removed_sources_forget(struct db *db, const struct catalog *catalog,
-                                   const char *consumer_id,
+enum status removed_sources_forget(struct db *db, const char *consumer_id,
                                    const char *const *sources, size_t count,
                                    int64_t epoch, struct diag *diag) MUST_CHECK;
 

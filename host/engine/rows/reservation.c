@@ -48,9 +48,8 @@ enum status reservation_read(const struct state_table *state,
         bool lives = false;
 
         if (strstr(key, version) != NULL)
-            status = db_query_int64(
-                state->db, catalog_sql(state->catalog, SQL_INSTANCE_LIVES),
-                &instance, 1, &one, &lives, diag);
+            status = db_query_int64(state->db, SQL(INSTANCE_LIVES, instance),
+                                    &one, &lives, diag);
         if (lives)
             add_row(rows[i].value, types, all);
     }
@@ -65,8 +64,8 @@ enum status reservation_write(const struct state_table *state,
     const struct owner_awaited *awaited = &reservation->awaited;
     const size_t count = awaited->count + reservation->single_owner;
     struct buffer key = BUFFER_EMPTY, value = BUFFER_EMPTY;
-    enum status status = owner_set_reserved(state->db, state->catalog,
-                                            owner->consumer_id, true, diag);
+    enum status status = owner_set_reserved(state->db, owner->consumer_id, true,
+                                            diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         buffer_clear(&key);
@@ -93,8 +92,7 @@ enum status reservation_clear(const struct state_table *state,
 
     if (!owner->is_reserved || !state->writable)
         return STATUS_OK;
-    status = owner_set_reserved(state->db, state->catalog, owner->consumer_id,
-                                false, diag);
+    status = owner_set_reserved(state->db, owner->consumer_id, false, diag);
     return status == STATUS_OK
                ? state_table_delete(state, KIND, owner->consumer_id, NULL, diag)
                : status;

@@ -72,7 +72,6 @@ static void clear(struct shadow *s)
 
     arena_reset(&s->arena);
     *s = (struct shadow){.db = s->db,
-                         .catalog = s->catalog,
                          .names = s->names,
                          .projection = s->projection,
                          .arena = s->arena};
@@ -87,11 +86,10 @@ static enum status read_consumers(struct shadow *s, struct diag *diag)
     enum status status;
 
     clear(s);
-    status = registry_read(s->db, s->catalog, &name, &s->live, diag);
+    status = registry_read(s->db, &name, &s->live, diag);
     name.name = s->name;
-    return status == STATUS_OK
-               ? registry_read(s->db, s->catalog, &name, &s->row, diag)
-               : status;
+    return status == STATUS_OK ? registry_read(s->db, &name, &s->row, diag)
+                               : status;
 }
 
 static enum status read_rest(struct shadow *s, struct diag *diag)
@@ -101,18 +99,17 @@ static enum status read_rest(struct shadow *s, struct diag *diag)
     const struct db_value name[] = {db_string(CONSUMER_TYPE_PROJECTION),
                                     db_string(s->name)};
     bool found;
-    enum status status = db_rows_each(s->db,
-                                      catalog_sql(s->catalog, SQL_SHADOW_READ),
-                                      &key, 1, take_record, s, diag);
+    enum status status = db_rows_each(s->db, SQL(SHADOW_READ, key), take_record,
+                                      s, diag);
 
     if (status != STATUS_OK || !s->row.exists || !s->live.exists)
         return status;
-    status = db_rows_each(s->db, catalog_sql(s->catalog, SQL_SHADOW_PROGRESS),
-                          ids, 2, take_progress, s, diag);
+    status = db_rows_each(s->db, DB_BIND_ALL(SQL_SHADOW_PROGRESS, ids),
+                          take_progress, s, diag);
     if (status != STATUS_OK)
         return status;
-    return db_query_int64(s->db, catalog_sql(s->catalog, SQL_CONSUMER_HOSTS),
-                          name, 2, &s->hosts, &found, diag);
+    return db_query_int64(s->db, DB_BIND_ALL(SQL_CONSUMER_HOSTS, name),
+                          &s->hosts, &found, diag);
 }
 
 enum status shadow_read(struct shadow *s, struct diag *diag)
@@ -137,18 +134,16 @@ enum status shadow_read_record(struct shadow *s, struct diag *diag)
 
 enum status shadow_lock(struct shadow *s, struct diag *diag)
 {
-    const struct db_value key = db_string(s->projection);
     int64_t one;
     bool found;
     enum status status = db_query_int64(
-        s->db, catalog_sql(s->catalog, SQL_SHADOW_LOCK), &key, 1, &one, &found,
-        diag);
+        s->db, SQL(SHADOW_LOCK, db_string(s->projection)), &one, &found, diag);
 
     clear(s);
     if (status == STATUS_OK)
-        status = read_model_switch_lock(s->db, s->catalog, s->projection, diag);
+        status = read_model_switch_lock(s->db, s->projection, diag);
     if (status == STATUS_OK)
-        status = read_model_switch_lock(s->db, s->catalog, s->name, diag);
+        status = read_model_switch_lock(s->db, s->name, diag);
     return status == STATUS_OK ? shadow_read_record(s, diag) : status;
 }
 
@@ -227,8 +222,9 @@ static enum status run_changes(const struct shadow *s,
         const struct db_value params[] = {db_string(list[i].first),
                                           db_string(list[i].second)};
 
-        status = db_execute(s->db, catalog_sql(s->catalog, list[i].statement),
-                            params, list[i].nparams, NULL, diag);
+        status = db_execute(
+            s->db, DB_BIND_N(list[i].statement, params, list[i].nparams), NULL,
+            diag);
     }
     return status;
 }
@@ -246,19 +242,17 @@ enum status shadow_swap(const struct shadow *s, int64_t now_us,
     enum status status = run_changes(s, renames, 3, diag);
 
     for (int i = 0; status == STATUS_OK && i < 2; i++) {
-        status = registry_rebuilt(s->db, s->catalog, rows[i],
-                                  shadow_next_epoch(s), now_us, diag);
+        status = registry_rebuilt(s->db, rows[i], shadow_next_epoch(s), now_us,
+                                  diag);
         /* Only this halt shows a rollback that the source was restored. */
         if (status == STATUS_OK && rows[i]->halt_reason == HALT_MISSING_HISTORY)
-            status = registry_set_state(s->db, s->catalog, rows[i],
-                                        CONSUMER_HALTED, HALT_MISSING_HISTORY,
-                                        now_us, diag);
+            status = registry_set_state(s->db, rows[i], CONSUMER_HALTED,
+                                        HALT_MISSING_HISTORY, now_us, diag);
         /* An operator's pause also applies to the new version. */
         else if (status == STATUS_OK &&
                  (rows[i] == &s->live || s->live.state == CONSUMER_PAUSED))
-            status = registry_set_state(s->db, s->catalog, rows[i],
-                                        CONSUMER_PAUSED, HALT_NONE, now_us,
-                                        diag);
+            status = registry_set_state(s->db, rows[i], CONSUMER_PAUSED,
+                                        HALT_NONE, now_us, diag);
     }
     return status;
 }
@@ -274,9 +268,9 @@ enum status shadow_delete(const struct shadow *s, struct diag *diag)
         {SQL_UNSUBSCRIBE_CONSUMER, 1, s->row.id, NULL},
         {SQL_UNSUBSCRIBE_LEASES, 2, CONSUMER_TYPE_PROJECTION, s->name},
     };
-    enum status status = s->row.exists ? holes_move(s->db, s->catalog,
-                                                    s->row.id, NULL, diag)
-                                       : STATUS_OK;
+    enum status status = s->row.exists
+                             ? holes_move(s->db, s->row.id, NULL, diag)
+                             : STATUS_OK;
 
     if (status != STATUS_OK)
         return status;

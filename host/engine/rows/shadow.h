@@ -29,7 +29,6 @@ enum shadow_phase {
 
 struct shadow {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     const char *projection;
     struct arena arena; /* holds the strings below, until the next read */

@@ -59,9 +59,9 @@ static struct uuid skip_id(const char *consumer_id, const char *source,
     return id;
 }
 
-enum status skips_record(struct db *db, const struct catalog *catalog,
-                         const char *consumer_id, const char *source,
-                         const struct skip *skip, struct diag *diag)
+enum status skips_record(struct db *db, const char *consumer_id,
+                         const char *source, const struct skip *skip,
+                         struct diag *diag)
 {
     const struct db_value params[] = {
         db_uuid(skip_id(consumer_id, source, skip)),
@@ -72,8 +72,7 @@ enum status skips_record(struct db *db, const struct catalog *catalog,
         db_text_value(skip->key.data != NULL ? skip->key : TEXT_LITERAL("")),
         db_boolean(skip->every_key)};
 
-    return db_queue(db, catalog_sql(catalog, SQL_SKIPPED_INSERT), params, 7,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db, DB_BIND_ALL(SQL_SKIPPED_INSERT, params), diag);
 }
 
 /* --- bulk inserts --------------------------------------------------------- */
@@ -175,33 +174,32 @@ enum status skips_record_all(struct db *db, const struct names *names,
     return db_queue_bulk(db, DB_UPSERT, table, values, rows, -1, diag);
 }
 
-enum status skips_forget(struct db *db, const struct catalog *catalog,
-                         const char *consumer_id, const char *source,
-                         int64_t position, struct diag *diag)
+enum status skips_forget(struct db *db, const char *consumer_id,
+                         const char *source, int64_t position,
+                         struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id), db_string(source),
-                                      db_integer(position)};
-
-    return db_queue(db, catalog_sql(catalog, SQL_SKIPPED_FORGET), params, 3,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db,
+                    SQL(SKIPPED_FORGET, db_string(consumer_id),
+                        db_string(source), db_integer(position)),
+                    diag);
 }
 
 /* Marks a position that has any skip. No real key contains a NUL. */
 #define SOME_KEY TEXT_LITERAL("\0")
 
-enum status skips_read(struct db *db, const struct catalog *catalog,
-                       const char *consumer_id, const char *source,
-                       int64_t after, int64_t upto, struct skips *skips,
-                       struct diag *diag)
+enum status skips_read(struct db *db, const char *consumer_id,
+                       const char *source, int64_t after, int64_t upto,
+                       struct skips *skips, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id), db_string(source),
-                                      db_integer(after), db_integer(upto)};
     struct db_rows *rows;
     bool more = false;
     enum status status;
 
     skips_clear(skips);
-    status = db_query(db, catalog_sql(catalog, SQL_SKIPPED_READ), params, 4,
+    status = db_query(db,
+                      SQL(SKIPPED_READ, db_string(consumer_id),
+                          db_string(source), db_integer(after),
+                          db_integer(upto)),
                       &rows, diag);
     if (status != STATUS_OK)
         return status;

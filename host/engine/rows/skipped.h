@@ -7,7 +7,6 @@
 
 #include "base/arena.h"
 #include "base/map.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "engine/rows/failure.h"
 #include "store/schema/names.h"
@@ -34,9 +33,9 @@ struct skip {
 /** Queues the insert of a skip, in the caller's transaction. It is idempotent,
  * because the row id is derived from consumer, source, partition, position and
  * key. */
-enum status skips_record(struct db *db, const struct catalog *catalog,
-                         const char *consumer_id, const char *source,
-                         const struct skip *skip, struct diag *diag) MUST_CHECK;
+enum status skips_record(struct db *db, const char *consumer_id,
+                         const char *source, const struct skip *skip,
+                         struct diag *diag) MUST_CHECK;
 
 /** Queues bulk inserts for the skips of one consumer and source that are not
  * stored yet. The caller must hold the checkpoint locks, so that no other
@@ -49,14 +48,13 @@ enum status skips_record_all(struct db *db, const struct names *names,
 
 /** Queues the delete of skips that are no longer needed: all partitions have
  * passed `position`, and no undelivered message refers to them. */
-enum status skips_forget(struct db *db, const struct catalog *catalog,
-                         const char *consumer_id, const char *source,
-                         int64_t position, struct diag *diag) MUST_CHECK;
+enum status skips_forget(struct db *db, const char *consumer_id,
+                         const char *source, int64_t position,
+                         struct diag *diag) MUST_CHECK;
 
-enum status skips_read(struct db *db, const struct catalog *catalog,
-                       const char *consumer_id, const char *source,
-                       int64_t after, int64_t upto, struct skips *skips,
-                       struct diag *diag) MUST_CHECK;
+enum status skips_read(struct db *db, const char *consumer_id,
+                       const char *source, int64_t after, int64_t upto,
+                       struct skips *skips, struct diag *diag) MUST_CHECK;
 /** Whether the message at `position` is skipped for `key`. If key.data is NULL,
  * whether it is skipped for all its keys. */
 bool skips_hold(const struct skips *skips, int64_t position, struct text key);

@@ -122,15 +122,12 @@ enum status undelivered_record(struct db *db, const struct names *names,
     return db_queue_bulk(db, DB_INSERT, table, values, count, -1, diag);
 }
 
-enum status undelivered_delete(struct db *db, const struct catalog *catalog,
-                               const struct text *ids, size_t count,
-                               struct diag *diag)
+enum status undelivered_delete(struct db *db, const struct text *ids,
+                               size_t count, struct diag *diag)
 {
-    const struct db_value params[] = {db_texts(ids, count)};
-
     if (count == 0)
         return STATUS_OK;
-    return db_queue(db, catalog_sql(catalog, SQL_UNDELIVERED_DELETE), params, 1,
+    return db_queue(db, SQL(UNDELIVERED_DELETE, db_texts(ids, count)),
                     (int64_t)count, -1, diag);
 }
 
@@ -218,42 +215,35 @@ enum status undelivered_move(struct db *db, const struct names *names,
     return db_queue_bulk(db, DB_UPDATE, table, values, count, -1, diag);
 }
 
-enum status undelivered_rekey(struct db *db, const struct catalog *catalog,
-                              const char *id,
+enum status undelivered_rekey(struct db *db, const char *id,
                               const struct undelivered_moved *to,
                               struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(id), db_text_value(to->id), db_text_value(to->key),
-        db_integer((int64_t)hash_fnv1a64(to->key)), db_integer(to->partition)};
-
-    return db_queue(db, catalog_sql(catalog, SQL_UNDELIVERED_REKEY), params, 5,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db,
+                    SQL(UNDELIVERED_REKEY, db_string(id), db_text_value(to->id),
+                        db_text_value(to->key),
+                        db_integer((int64_t)hash_fnv1a64(to->key)),
+                        db_integer(to->partition)),
+                    diag);
 }
 
-enum status undelivered_dead_letter_key(struct db *db,
-                                        const struct catalog *catalog,
-                                        const char *consumer_id,
+enum status undelivered_dead_letter_key(struct db *db, const char *consumer_id,
                                         const char *source,
                                         const struct text *keys, size_t count,
                                         struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id), db_string(source),
-                                      db_texts(keys, count)};
-
     if (count == 0)
         return STATUS_OK;
-    return db_queue(db, catalog_sql(catalog, SQL_UNDELIVERED_BURY), params, 3,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db,
+                    SQL(UNDELIVERED_BURY, db_string(consumer_id),
+                        db_string(source), db_texts(keys, count)),
+                    diag);
 }
 
-enum status undelivered_revive(struct db *db, const struct catalog *catalog,
-                               const char *consumer_id, struct diag *diag)
+enum status undelivered_revive(struct db *db, const char *consumer_id,
+                               struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id)};
-
-    return db_queue(db, catalog_sql(catalog, SQL_UNDELIVERED_REVIVE), params, 1,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db, SQL(UNDELIVERED_REVIVE, db_string(consumer_id)), diag);
 }
 
 /* --- reading -------------------------------------------------------------- */
@@ -388,11 +378,11 @@ static bool is_held(struct undelivered_keys *held,
     return undelivered_keys_held(held, row->key) != KEY_FREE;
 }
 
-enum status undelivered_due(struct db *db, const struct catalog *catalog,
-                            const char *consumer_id, const char *source,
-                            const struct leases *leases, bool has_aliases,
-                            int64_t after, int64_t now_us, size_t limit,
-                            size_t byte_limit, struct arena *arena,
+enum status undelivered_due(struct db *db, const char *consumer_id,
+                            const char *source, const struct leases *leases,
+                            bool has_aliases, int64_t after, int64_t now_us,
+                            size_t limit, size_t byte_limit,
+                            struct arena *arena,
                             struct undelivered_row **rows_out, size_t *count,
                             bool *whole, bool *behind, struct diag *diag)
 {
@@ -402,8 +392,8 @@ enum status undelivered_due(struct db *db, const struct catalog *catalog,
                                       db_integer((int64_t)limit),
                                       db_integers(leases->mine, leases->count),
                                       db_integer(after)};
-    struct db_sql sql = *catalog_sql(
-        catalog, has_aliases ? SQL_ALIAS_DUE : SQL_UNDELIVERED_DUE);
+    struct db_sql sql = *db_sql_of(db, has_aliases ? SQL_ALIAS_DUE
+                                                   : SQL_UNDELIVERED_DUE);
     struct undelivered_row *list = arena_alloc(
         arena, limit * sizeof(struct undelivered_row));
     struct undelivered_keys held;
@@ -416,7 +406,8 @@ enum status undelivered_due(struct db *db, const struct catalog *catalog,
     *rows_out = list;
     *behind = false;
     sql.large = true; /* rows include payloads */
-    status = db_query(db, &sql, params, has_aliases ? 5 : 6, &rows, diag);
+    status = db_query(db, DB_BIND_N(&sql, params, has_aliases ? 5 : 6), &rows,
+                      diag);
     if (status != STATUS_OK)
         return status;
     undelivered_keys_init(&held, leases->partitions);
@@ -457,8 +448,7 @@ static enum status recorded_take(struct db_rows *rows, struct arena *arena,
 }
 
 /* Runs either of two statements that return the same columns. */
-static enum status recorded_read(struct db *db, const struct db_sql *sql,
-                                 const struct db_value *params, size_t nparams,
+static enum status recorded_read(struct db *db, struct db_statement statement,
                                  struct arena *arena,
                                  struct undelivered_recorded **rows_out,
                                  size_t *count, struct diag *diag)
@@ -471,7 +461,7 @@ static enum status recorded_read(struct db *db, const struct db_sql *sql,
     enum status status;
 
     *count = 0;
-    status = db_query(db, sql, params, nparams, &rows, diag);
+    status = db_query(db, statement, &rows, diag);
     if (status != STATUS_OK)
         return status;
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more) {
@@ -492,32 +482,30 @@ static enum status recorded_read(struct db *db, const struct db_sql *sql,
     return status;
 }
 
-enum status undelivered_recorded(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id, const char *source,
-                                 int64_t after, int64_t upto,
-                                 struct arena *arena,
+enum status undelivered_recorded(struct db *db, const char *consumer_id,
+                                 const char *source, int64_t after,
+                                 int64_t upto, struct arena *arena,
                                  struct undelivered_recorded **rows,
                                  size_t *count, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id), db_string(source),
-                                      db_integer(after), db_integer(upto)};
-
-    return recorded_read(db, catalog_sql(catalog, SQL_UNDELIVERED_RECORDED),
-                         params, 4, arena, rows, count, diag);
+    return recorded_read(db,
+                         SQL(UNDELIVERED_RECORDED, db_string(consumer_id),
+                             db_string(source), db_integer(after),
+                             db_integer(upto)),
+                         arena, rows, count, diag);
 }
 
-enum status undelivered_keyless(struct db *db, const struct catalog *catalog,
-                                const char *consumer_id, const char *source,
-                                const int64_t *positions, size_t npositions,
-                                struct arena *arena,
+enum status undelivered_keyless(struct db *db, const char *consumer_id,
+                                const char *source, const int64_t *positions,
+                                size_t npositions, struct arena *arena,
                                 struct undelivered_recorded **rows,
                                 size_t *count, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id), db_string(source),
-                                      db_integers(positions, npositions)};
-
-    return recorded_read(db, catalog_sql(catalog, SQL_UNDELIVERED_KEYLESS),
-                         params, 3, arena, rows, count, diag);
+    return recorded_read(db,
+                         SQL(UNDELIVERED_KEYLESS, db_string(consumer_id),
+                             db_string(source),
+                             db_integers(positions, npositions)),
+                         arena, rows, count, diag);
 }
 
 enum key_hold undelivered_hold(enum undelivered_status status)
@@ -545,18 +533,17 @@ static enum status next_take(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status undelivered_next(struct db *db, const struct catalog *catalog,
-                             const char *consumer_id, const char *source,
-                             const struct leases *leases, int64_t after,
-                             int64_t *next_us, struct diag *diag)
+enum status undelivered_next(struct db *db, const char *consumer_id,
+                             const char *source, const struct leases *leases,
+                             int64_t after, int64_t *next_us, struct diag *diag)
 {
     const struct db_value params[] = {db_string(consumer_id), db_string(source),
                                       db_integers(leases->mine, leases->count),
                                       db_integer(after)};
 
     *next_us = INT64_MAX;
-    return db_rows_each(db, catalog_sql(catalog, SQL_UNDELIVERED_NEXT), params,
-                        4, next_take, next_us, diag);
+    return db_rows_each(db, DB_BIND_ALL(SQL_UNDELIVERED_NEXT, params),
+                        next_take, next_us, diag);
 }
 
 static enum status first_take(void *arg, struct db_rows *row, struct diag *diag)
@@ -569,13 +556,11 @@ static enum status first_take(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status undelivered_bound(struct db *db, const struct catalog *catalog,
-                              const char *consumer_id, const char *source,
-                              int64_t *after, struct diag *diag)
+enum status undelivered_bound(struct db *db, const char *consumer_id,
+                              const char *source, int64_t *after,
+                              struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id),
-                                      db_string(source)};
-
-    return db_rows_each(db, catalog_sql(catalog, SQL_UNDELIVERED_FIRST), params,
-                        2, first_take, after, diag);
+    return db_rows_each(
+        db, SQL(UNDELIVERED_FIRST, db_string(consumer_id), db_string(source)),
+        first_take, after, diag);
 }

@@ -8,7 +8,6 @@
 #define HOST_ENGINE_ROWS_UNDELIVERED_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "engine/partition/leases.h"
 #include "engine/rows/failure.h"
@@ -79,19 +78,17 @@ struct undelivered_recorded {
 };
 
 /** Reads the rows of messages in (after, upto], in position order. */
-enum status undelivered_recorded(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id, const char *source,
-                                 int64_t after, int64_t upto,
-                                 struct arena *arena,
+enum status undelivered_recorded(struct db *db, const char *consumer_id,
+                                 const char *source, int64_t after,
+                                 int64_t upto, struct arena *arena,
                                  struct undelivered_recorded **rows,
                                  size_t *count, struct diag *diag) MUST_CHECK;
 
 /** Reads the rows of messages at these positions whose keys are not known, in
  * position order. */
-enum status undelivered_keyless(struct db *db, const struct catalog *catalog,
-                                const char *consumer_id, const char *source,
-                                const int64_t *positions, size_t npositions,
-                                struct arena *arena,
+enum status undelivered_keyless(struct db *db, const char *consumer_id,
+                                const char *source, const int64_t *positions,
+                                size_t npositions, struct arena *arena,
                                 struct undelivered_recorded **rows,
                                 size_t *count, struct diag *diag) MUST_CHECK;
 
@@ -108,9 +105,9 @@ enum status undelivered_record(struct db *db, const struct names *names,
 
 /** Lowers *after until all rows up to it are plain dead letters. The next two
  * functions need not read those. */
-enum status undelivered_bound(struct db *db, const struct catalog *catalog,
-                              const char *consumer_id, const char *source,
-                              int64_t *after, struct diag *diag) MUST_CHECK;
+enum status undelivered_bound(struct db *db, const char *consumer_id,
+                              const char *source, int64_t *after,
+                              struct diag *diag) MUST_CHECK;
 
 /** Reads the rows of the owned partitions that can be retried now, in position
  * order. For each key, it ignores DEAD_LETTER rows and stops at the first row
@@ -118,25 +115,23 @@ enum status undelivered_bound(struct db *db, const struct catalog *catalog,
  * `limit` rows or about `byte_limit` bytes of copies, but at least one row.
  * *whole is true if none remain. *behind is true if some keys have later rows
  * that are still blocked. */
-enum status undelivered_due(struct db *db, const struct catalog *catalog,
-                            const char *consumer_id, const char *source,
-                            const struct leases *leases, bool has_aliases,
-                            int64_t after, int64_t now_us, size_t limit,
-                            size_t byte_limit, struct arena *arena,
-                            struct undelivered_row **rows, size_t *count,
-                            bool *whole, bool *behind,
+enum status undelivered_due(struct db *db, const char *consumer_id,
+                            const char *source, const struct leases *leases,
+                            bool has_aliases, int64_t after, int64_t now_us,
+                            size_t limit, size_t byte_limit,
+                            struct arena *arena, struct undelivered_row **rows,
+                            size_t *count, bool *whole, bool *behind,
                             struct diag *diag) MUST_CHECK;
 
 /** Finds the next retry time in the owned partitions, or INT64_MAX. */
-enum status undelivered_next(struct db *db, const struct catalog *catalog,
-                             const char *consumer_id, const char *source,
-                             const struct leases *leases, int64_t after,
-                             int64_t *next_us, struct diag *diag) MUST_CHECK;
+enum status undelivered_next(struct db *db, const char *consumer_id,
+                             const char *source, const struct leases *leases,
+                             int64_t after, int64_t *next_us,
+                             struct diag *diag) MUST_CHECK;
 
 /** Queues the deletion of the rows with these ids, in one statement. */
-enum status undelivered_delete(struct db *db, const struct catalog *catalog,
-                               const struct text *ids, size_t count,
-                               struct diag *diag) MUST_CHECK;
+enum status undelivered_delete(struct db *db, const struct text *ids,
+                               size_t count, struct diag *diag) MUST_CHECK;
 
 /** Reads the message of a row into `arena`. *message stays NULL if the row or a
  * readable copy is missing. */
@@ -158,8 +153,7 @@ enum status undelivered_move(struct db *db, const struct names *names,
                              struct arena *arena, struct diag *diag) MUST_CHECK;
 
 /** Queues the change of a row's id, key and partition. */
-enum status undelivered_rekey(struct db *db, const struct catalog *catalog,
-                              const char *id,
+enum status undelivered_rekey(struct db *db, const char *id,
                               const struct undelivered_moved *to,
                               struct diag *diag) MUST_CHECK;
 
@@ -179,17 +173,14 @@ enum status undelivered_fail(struct db *db, const struct names *names,
 
 /** Queues the change to DEAD_LETTER_KEY of the rows that wait for these keys'
  * dead letters. */
-enum status undelivered_dead_letter_key(struct db *db,
-                                        const struct catalog *catalog,
-                                        const char *consumer_id,
+enum status undelivered_dead_letter_key(struct db *db, const char *consumer_id,
                                         const char *source,
                                         const struct text *keys, size_t count,
                                         struct diag *diag) MUST_CHECK;
 
 /** Queues the change of HALTED rows to FAILED, due now and with their attempts
  * reset. */
-enum status undelivered_revive(struct db *db, const struct catalog *catalog,
-                               const char *consumer_id,
+enum status undelivered_revive(struct db *db, const char *consumer_id,
                                struct diag *diag) MUST_CHECK;
 
 #endif

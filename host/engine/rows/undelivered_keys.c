@@ -71,15 +71,13 @@ static enum status hold_take(void *arg, struct db_rows *rows, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status undelivered_keys_read(struct db *db, const struct catalog *catalog,
-                                  const char *consumer_id, const char *source,
+enum status undelivered_keys_read(struct db *db, const char *consumer_id,
+                                  const char *source,
                                   struct undelivered_keys *keys,
                                   struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id),
-                                      db_string(source)};
-
     undelivered_keys_clear(keys);
-    return db_rows_each(db, catalog_sql(catalog, SQL_UNDELIVERED_KEYS), params,
-                        2, hold_take, keys, diag);
+    return db_rows_each(
+        db, SQL(UNDELIVERED_KEYS, db_string(consumer_id), db_string(source)),
+        hold_take, keys, diag);
 }

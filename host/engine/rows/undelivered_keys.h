@@ -9,7 +9,6 @@
 
 #include "base/arena.h"
 #include "base/map.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 
 /** The treatment of a key's later messages. */
@@ -30,8 +29,8 @@ struct undelivered_keys {
 void undelivered_keys_init(struct undelivered_keys *keys, int partitions);
 
 /** Replaces the set with the one in the database. */
-enum status undelivered_keys_read(struct db *db, const struct catalog *catalog,
-                                  const char *consumer_id, const char *source,
+enum status undelivered_keys_read(struct db *db, const char *consumer_id,
+                                  const char *source,
                                   struct undelivered_keys *keys,
                                   struct diag *diag) MUST_CHECK;
 /** Blocks a key, or releases it with KEY_FREE. */

@@ -67,8 +67,8 @@ static enum status take_holds(struct consumer *c, struct diag *diag)
     alias_index_clear(&c->aliases); /* drops the ids of deleted rows */
     c->retries.bounded = false;     /* an older row may now block its key */
     if (c->retries.any)
-        status = undelivered_keys_read(c->env->db, c->env->catalog, c->row.id,
-                                       c->source, &c->held, diag);
+        status = undelivered_keys_read(c->env->db, c->row.id, c->source,
+                                       &c->held, diag);
     c->held_known = status == STATUS_OK;
     return status;
 }
@@ -80,12 +80,12 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     enum status status;
 
     abandon_pages(c);
-    status = checkpoint_read(env->db, env->catalog, c->row.id, c->source,
+    status = checkpoint_read(env->db, c->row.id, c->source,
                              &c->checkpoints.stored, &lock, diag);
     if (status == STATUS_OK && strcmp(c->source, TOPIC_EVENT_STORE) == 0)
-        status = archived_replay_read(
-            env->db, env->catalog, c->row.id, &c->options.filter,
-            &c->replay.archived_through, &c->replay.lacks_archived, NULL, diag);
+        status = archived_replay_read(env->db, c->row.id, &c->options.filter,
+                                      &c->replay.archived_through,
+                                      &c->replay.lacks_archived, NULL, diag);
     if (status != STATUS_OK)
         return status;
     copy_positions(&c->checkpoints.reached, &c->checkpoints.stored);
@@ -256,18 +256,15 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
          * partition at that position. */
         if (count > 0 && partitions[0] == p)
             status = checkpoint_advance(
-                env->db, env->catalog, c->row.id, c->source, partitions, count,
+                env->db, c->row.id, c->source, partitions, count,
                 c->checkpoints.reached.position[p], diag);
     }
     if (status == STATUS_OK)
-        status = checkpoint_still(env->db, env->catalog, c->row.id,
-                                  c->row.epoch, c->topic_on, diag);
-    if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
-    if (status != STATUS_OK) {
-        db_rollback(env->db);
+        status = checkpoint_still(env->db, c->row.id, c->row.epoch, c->topic_on,
+                                  diag);
+    status = db_end(env->db, status, diag);
+    if (status != STATUS_OK)
         return status;
-    }
     copy_positions(&c->checkpoints.stored, &c->checkpoints.reached);
     c->checkpoints.saved_at = consumer_time(c->env);
     blocked_end(c);

@@ -321,8 +321,8 @@ static enum status run_units(struct consumer *c, struct batch *batch,
     if (!batch->recorded)
         status = record_failed(c, batch, diag);
     if (status == STATUS_OK)
-        status = checkpoint_still(env->db, env->catalog, c->row.id,
-                                  c->row.epoch, c->topic_on, diag);
+        status = checkpoint_still(env->db, c->row.id, c->row.epoch, c->topic_on,
+                                  diag);
     return status == STATUS_OK ? parked_record(c, diag) : status;
 }
 
@@ -345,8 +345,8 @@ static enum status read_due(struct consumer *c, struct batch *batch,
     const struct consumer_env *env = c->env;
 
     arena_reset(&c->arena);
-    return deadline_due(env->db, env->catalog, c->name.name, &c->leases, until,
-                        limit_of(c), env->batch_bytes, &c->arena, &batch->rows,
+    return deadline_due(env->db, c->name.name, &c->leases, until, limit_of(c),
+                        env->batch_bytes, &c->arena, &batch->rows,
                         &batch->count, &batch->whole, diag);
 }
 
@@ -370,11 +370,10 @@ static enum status take_rows(struct consumer *c, struct batch *batch,
             sagas[count++] = row->saga_id;
     }
     if (status == STATUS_OK && count > 0)
-        status = db_execute(
-            c->env->db, catalog_sql(c->env->catalog, SQL_DEADLINE_RESTORE),
-            (struct db_value[]){db_string(c->name.name), db_texts(sagas, count),
-                                db_timestamp(until)},
-            3, &restored, diag);
+        status = db_execute(c->env->db,
+                            SQL(DEADLINE_RESTORE, db_string(c->name.name),
+                                db_texts(sagas, count), db_timestamp(until)),
+                            &restored, diag);
     return status == STATUS_OK && restored > 0 ? read_due(c, batch, until, diag)
                                                : status;
 }
@@ -390,7 +389,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     if (status != STATUS_OK)
         return status;
     if (batch->count == 0)
-        return deadline_next(env->db, env->catalog, c->name.name, &c->leases,
+        return deadline_next(env->db, c->name.name, &c->leases,
                              &c->fire.next_at, diag);
     take_suspect(c, batch);
     if (pass->per_unit)
@@ -530,16 +529,11 @@ enum status fire_end(struct consumer *c, struct diag *diag)
     if (status != STATUS_OK || !run)
         return status;
     status = db_execute(env->db,
-                        catalog_sql(env->catalog, SQL_DEADLINE_UNCOUNT),
-                        (struct db_value[]){
-                            db_string(id),
+                        SQL(DEADLINE_UNCOUNT, db_string(id),
                             db_integer(c->fire.counted_attempts),
-                            db_text_value(unknown_cause),
-                        },
-                        3, NULL, diag);
-    if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
-    db_rollback(env->db);
+                            db_text_value(unknown_cause)),
+                        NULL, diag);
+    status = db_end(env->db, status, diag);
     if (status == STATUS_OK)
         c->fire.counted_attempts = 0;
     return status;

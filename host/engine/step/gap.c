@@ -21,9 +21,9 @@ bool gap_is_met(const struct consumer *c, int64_t start)
 
 static enum status halt(struct consumer *c, struct diag *diag)
 {
-    return registry_set_state(c->env->db, c->env->catalog, &c->row,
-                              CONSUMER_HALTED, HALT_MISSING_HISTORY,
-                              clock_now(c->env->clock), diag);
+    return registry_set_state(c->env->db, &c->row, CONSUMER_HALTED,
+                              HALT_MISSING_HISTORY, clock_now(c->env->clock),
+                              diag);
 }
 
 static enum status pass(struct consumer *c, int64_t start, struct diag *diag)
@@ -32,11 +32,10 @@ static enum status pass(struct consumer *c, int64_t start, struct diag *diag)
                                       db_string(c->source), db_integer(start)};
 
     if (source_is_event_store(c->topic))
-        return archived_replay_flag(c->env->db, c->env->catalog, c->row.id,
-                                    c->source, start, diag);
-    return db_queue(c->env->db,
-                    catalog_sql(c->env->catalog, SQL_CHECKPOINT_ACCEPT_GAP),
-                    params, 3, DB_ANY_ROWS, -1, diag);
+        return archived_replay_flag(c->env->db, c->row.id, c->source, start,
+                                    diag);
+    return db_write(c->env->db, DB_BIND_ALL(SQL_CHECKPOINT_ACCEPT_GAP, params),
+                    diag);
 }
 
 static void log_gap(const struct consumer *c, int64_t start)
@@ -90,15 +89,14 @@ static enum status settle_archived(struct consumer *c, bool *settled,
 {
     const struct consumer_env *env = c->env;
     int64_t through;
-    enum status status = archived_replay_read(env->db, env->catalog, c->row.id,
-                                              &c->options.filter, &through,
-                                              settled, files, diag);
+    enum status status = archived_replay_read(
+        env->db, c->row.id, &c->options.filter, &through, settled, files, diag);
 
     if (status != STATUS_OK || !*settled)
         return status;
     return c->options.passes_gaps
-               ? archived_replay_flag(env->db, env->catalog, c->row.id,
-                                      TOPIC_EVENT_STORE, through, diag)
+               ? archived_replay_flag(env->db, c->row.id, TOPIC_EVENT_STORE,
+                                      through, diag)
                : halt(c, diag);
 }
 
@@ -113,8 +111,8 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
     enum status status;
 
     checkpoints_init(&stored, c->checkpoints.stored.partitions);
-    status = checkpoint_lock(env->db, env->catalog, c->row.id, c->source,
-                             &stored, &lock, diag);
+    status = checkpoint_lock(env->db, c->row.id, c->source, &stored, &lock,
+                             diag);
     /* If the state, epoch or checkpoints differ, another process has handled
      * the gap or changed the consumer. */
     *settled = status == STATUS_OK && lock.state == CONSUMER_RUNNING &&

@@ -70,12 +70,12 @@ static enum status move_checkpoints(const struct group *g, struct diag *diag)
             };
         }
     }
-    status = checkpoint_moves_queue(env->db, env->catalog, first->source,
-                                    env->instance, moves, count, g->position,
+    status = checkpoint_moves_queue(env->db, first->source, env->instance,
+                                    moves, count, g->position,
                                     &first->checkpoints.bloat, diag);
     if (status == STATUS_OK && !g->pipelined)
-        status = checkpoint_moves_count_dead(env->db, env->catalog,
-                                             &first->checkpoints.bloat, diag);
+        status = checkpoint_moves_count_dead(env->db, &first->checkpoints.bloat,
+                                             diag);
     mem_free(moves);
     return status;
 }

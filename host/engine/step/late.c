@@ -23,8 +23,7 @@
 
 static struct hole_owner owner_of(const struct consumer *c)
 {
-    return (struct hole_owner){c->env->db, c->env->catalog, c->env->names,
-                               c->row.id, c->source};
+    return (struct hole_owner){c->env->db, c->env->names, c->row.id, c->source};
 }
 
 enum status late_note_holes(struct consumer *c, const struct poll *poll,

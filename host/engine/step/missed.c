@@ -141,8 +141,8 @@ static enum status write_page(struct letters *l, struct diag *diag)
     struct consumer *c = l->consumer;
     const struct consumer_env *env = c->env;
     enum status status = undelivered_recorded(
-        env->db, env->catalog, c->row.id, c->source, l->range->after,
-        l->page.through, &l->arena, &l->recorded, &l->nrecorded, diag);
+        env->db, c->row.id, c->source, l->range->after, l->page.through,
+        &l->arena, &l->recorded, &l->nrecorded, diag);
 
     c->batch.began = clock_monotonic();
     units_set_slot(c, ATTEMPT_RETRY);
@@ -211,8 +211,7 @@ static enum status report(struct letters *l, struct diag *diag)
     const struct log_about about = {.consumer = c->name.name,
                                     .topic = c->source};
     const int64_t began = checkpoints_lowest(&l->range->left.at);
-    struct archived_streams archived = {
-        .db = c->env->db, .catalog = c->env->catalog, .arena = &l->arena};
+    struct archived_streams archived = {.db = c->env->db, .arena = &l->arena};
     enum status status = STATUS_OK;
 
     if (c->batch.nentries > 0)
@@ -307,8 +306,7 @@ enum status missed_step(struct consumer *c, int64_t key, bool *worked,
 {
     const struct consumer_env *env = c->env;
     struct letters l = {.consumer = c, .key = key};
-    enum status status = state_table_open(&l.state, env->db, env->catalog,
-                                          env->names, diag);
+    enum status status = state_table_open(&l.state, env->db, env->names, diag);
 
     failure_set(&l.certain, true, CLASS,
                 "the event was passed while a rollback had removed its "
@@ -364,7 +362,7 @@ enum status missed_mark_rows(struct consumer *c, struct undelivered_row *rows,
                 "a rollback has removed the event's handler; deploy the "
                 "handler again, and then retry the event");
     failure->dead_letter = true;
-    status = state_table_open(&state, env->db, env->catalog, env->names, diag);
+    status = state_table_open(&state, env->db, env->names, diag);
     if (status == STATUS_OK)
         status = missed_ranges_read(&ranges, false, diag);
     for (; i < count; i++)

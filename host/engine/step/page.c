@@ -20,9 +20,9 @@ static enum status run_locked(struct consumer *c, void *arg,
     pass->count = c->page.count;
     if (status != STATUS_OK || pass->repeat)
         return status;
-    status = checkpoint_advance(c->env->db, c->env->catalog, c->row.id,
-                                c->source, page->poll->partitions,
-                                page->poll->npartitions, page->through, diag);
+    status = checkpoint_advance(c->env->db, c->row.id, c->source,
+                                page->poll->partitions, page->poll->npartitions,
+                                page->through, diag);
     if (status == STATUS_OK)
         poll_announce(c, page->poll, page->through);
     return status;

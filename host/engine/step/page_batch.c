@@ -49,16 +49,15 @@ static enum status forget_skips(struct consumer *c, const struct poll *poll,
     memcpy(now.position, c->checkpoints.stored.position,
            (size_t)now.partitions * sizeof(*now.position));
     if (!leases_hold_all(&c->leases))
-        status = checkpoint_read(c->env->db, c->env->catalog, c->row.id,
-                                 c->source, &now, &lock, diag);
+        status = checkpoint_read(c->env->db, c->row.id, c->source, &now, &lock,
+                                 diag);
     for (int p = 0; p < now.partitions; p++)
         if (!poll_has(poll, p) && now.position[p] < lowest)
             lowest = now.position[p];
     checkpoints_free(&now);
     if (status != STATUS_OK)
         return status;
-    return skips_forget(c->env->db, c->env->catalog, c->row.id, c->source,
-                        lowest, diag);
+    return skips_forget(c->env->db, c->row.id, c->source, lowest, diag);
 }
 
 /* The batch's sizes before its units ran. The entries and skips at that point
@@ -127,9 +126,8 @@ enum status page_batch_begin(struct page_batch *b, struct diag *diag)
     *recorded = (struct recorded){.count = 0};
     begin_batch(c, poll, lock->undelivered);
     if (lock->skipped)
-        status = skips_read(c->env->db, c->env->catalog, c->row.id, c->source,
-                            poll->after, c->page.through, &c->batch.skips,
-                            diag);
+        status = skips_read(c->env->db, c->row.id, c->source, poll->after,
+                            c->page.through, &c->batch.skips, diag);
     if (status == STATUS_OK && b->locked && lock->undelivered)
         status = recorded_read(c, poll, recovery_reads_to(c), recorded, diag);
     if (status == STATUS_OK && recovery_is_of(c, poll))
@@ -153,8 +151,8 @@ static enum status record(const struct page_batch *b, struct diag *diag)
     enum status status = STATUS_OK;
 
     if (b->locked)
-        status = checkpoint_still(c->env->db, c->env->catalog, c->row.id,
-                                  c->row.epoch, c->topic_on, diag);
+        status = checkpoint_still(c->env->db, c->row.id, c->row.epoch,
+                                  c->topic_on, diag);
     if (status == STATUS_OK)
         status = entries_record(c, false, diag);
     if (status == STATUS_OK)

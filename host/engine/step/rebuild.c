@@ -20,14 +20,12 @@ enum status rebuild_lock(struct consumer *c, struct checkpoints *stored,
 {
     const struct consumer_env *env = c->env;
     enum status status = c->sources.count > 1
-                             ? checkpoint_lock_all(env->db, env->catalog,
-                                                   c->row.id, diag)
+                             ? checkpoint_lock_all(env->db, c->row.id, diag)
                              : STATUS_OK;
 
     if (status != STATUS_OK)
         return status;
-    return checkpoint_lock(env->db, env->catalog, c->row.id, c->source, stored,
-                           lock, diag);
+    return checkpoint_lock(env->db, c->row.id, c->source, stored, lock, diag);
 }
 
 static enum status lock_result(struct consumer *c, struct checkpoint_lock *lock,
@@ -81,8 +79,8 @@ static enum status locked(struct consumer *c, locked_fn fn,
 static enum status set_state(struct consumer *c, enum consumer_state state,
                              struct diag *diag)
 {
-    return registry_set_state(c->env->db, c->env->catalog, &c->row, state,
-                              HALT_NONE, clock_now(c->env->clock), diag);
+    return registry_set_state(c->env->db, &c->row, state, HALT_NONE,
+                              clock_now(c->env->clock), diag);
 }
 
 /* Applies the transition for `action`, and sets result->changed if the state
@@ -110,7 +108,7 @@ static enum status move_back(struct consumer *c,
 
     if (status != STATUS_OK || !result->changed)
         return status;
-    return undelivered_revive(c->env->db, c->env->catalog, c->row.id, diag);
+    return undelivered_revive(c->env->db, c->row.id, diag);
 }
 
 static enum status cancel(struct consumer *c,
@@ -156,8 +154,7 @@ static enum status end_of_replay(const struct consumer *c, const char *source,
             *end = stored->position[p];
     if (*end != CHECKPOINT_NONE && topic_table_source(source) == NULL)
         return STATUS_OK;
-    status = topic_mark_read(&env->topics, env->db, env->catalog, source, &mark,
-                             diag);
+    status = topic_mark_read(&env->topics, env->db, source, &mark, diag);
     /* The high-water mark must be able to reach the end of the replay. A source
      * restored from a backup may end below the checkpoints. */
     if (status == STATUS_OK && (*end == CHECKPOINT_NONE || *end > mark.end))
@@ -195,8 +192,8 @@ static struct lost_history history_of(const struct consumer *c)
 {
     const struct consumer_env *env = c->env;
 
-    return (struct lost_history){&env->topics, env->db, env->catalog,
-                                 env->names, c->name.name};
+    return (struct lost_history){&env->topics, env->db, env->names,
+                                 c->name.name};
 }
 
 static enum status check_history(const struct consumer *c, bool force,
@@ -230,8 +227,7 @@ static enum status accept_gap(const struct consumer *c, const char *source,
         force = false;
     if (!force && !is_table)
         return STATUS_OK;
-    status = topic_mark_read(history.topics, history.db, history.catalog,
-                             source, &mark, diag);
+    status = topic_mark_read(history.topics, history.db, source, &mark, diag);
     if (status == STATUS_OK && !force)
         status = lost_history_read(&history, source, &lost, diag);
     if (status != STATUS_OK || lost > 0)
@@ -242,12 +238,11 @@ static enum status accept_gap(const struct consumer *c, const char *source,
     if (mark.start == 0)
         return STATUS_OK;
     if (archives)
-        return archived_replay_flag(history.db, history.catalog, c->row.id,
-                                    source, mark.start, diag);
+        return archived_replay_flag(history.db, c->row.id, source, mark.start,
+                                    diag);
     params[2] = db_integer(mark.start);
-    return db_queue(history.db,
-                    catalog_sql(history.catalog, SQL_CHECKPOINT_ACCEPT_GAP),
-                    params, 3, DB_ANY_ROWS, -1, diag);
+    return db_write(history.db, DB_BIND_ALL(SQL_CHECKPOINT_ACCEPT_GAP, params),
+                    diag);
 }
 
 /* Resets the checkpoints of all sources. *total is the sum of the positions to
@@ -267,13 +262,13 @@ static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
         struct checkpoint_lock lock = {.epoch = 0};
         int64_t end = CHECKPOINT_NONE;
 
-        status = checkpoint_lock(env->db, env->catalog, c->row.id, source,
-                                 &stored, &lock, diag);
+        status = checkpoint_lock(env->db, c->row.id, source, &stored, &lock,
+                                 diag);
         if (status == STATUS_OK)
             status = end_of_replay(c, source, &stored, &lock, &end, diag);
         if (status == STATUS_OK)
-            status = checkpoint_reset(env->db, env->catalog, c->row.id, source,
-                                      epoch, end, diag);
+            status = checkpoint_reset(env->db, c->row.id, source, epoch, end,
+                                      diag);
         if (status == STATUS_OK && c->options.retracts &&
             read_model_topic_projection(source) != NULL)
             status = compaction_hold_take(env->db, env->names, c->row.id,
@@ -337,10 +332,7 @@ enum status rebuild_empty(const struct applier *applier, struct db *db,
 static enum status clear(struct consumer *c, enum sql_statement statement,
                          struct diag *diag)
 {
-    const struct db_value id = db_string(c->row.id);
-
-    return db_queue(c->env->db, catalog_sql(c->env->catalog, statement), &id, 1,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(c->env->db, DB_BIND(statement, db_string(c->row.id)), diag);
 }
 
 /* Chooses an epoch above that of every existing read model, including read
@@ -348,12 +340,10 @@ static enum status clear(struct consumer *c, enum sql_statement statement,
 static enum status next_epoch(struct consumer *c, int64_t known, int64_t *epoch,
                               struct diag *diag)
 {
-    const struct db_value params[] = {db_string(c->name.name)};
     struct db_rows *rows;
     bool more = false;
     enum status status = db_query(
-        c->env->db, catalog_sql(c->env->catalog, SQL_EPOCHS_HIGHEST), params, 1,
-        &rows, diag);
+        c->env->db, SQL(EPOCHS_HIGHEST, db_string(c->name.name)), &rows, diag);
 
     *epoch = known + 1;
     if (status != STATUS_OK)
@@ -377,7 +367,6 @@ static enum status judge_archived(struct consumer *c,
         s = s->sources.next;
     *archived = (struct archived_rebuild){
         .db = c->env->db,
-        .catalog = c->env->catalog,
         .names = c->env->names,
         .projection = c->name.name,
         .fingerprint = c->declaration.fingerprint,
@@ -412,18 +401,17 @@ static enum status reset_all(struct consumer *c,
     if (status == STATUS_OK)
         status = archived_rebuild_apply(&archived, c->row.id, epoch, diag);
     if (status == STATUS_OK)
-        status = removed_sources_forget(env->db, env->catalog, c->row.id,
-                                        c->sources.names, c->sources.count,
-                                        epoch, diag);
+        status = removed_sources_forget(env->db, c->row.id, c->sources.names,
+                                        c->sources.count, epoch, diag);
     if (status != STATUS_OK)
         return status;
     result->changed = true;
     result->epoch = epoch;
     result->replay_through = end;
     /* the stored fingerprint is compared and replaced under the lock */
-    status = registry_read(env->db, env->catalog, &c->name, &c->row, diag);
+    status = registry_read(env->db, &c->name, &c->row, diag);
     if (status == STATUS_OK)
-        status = code_note_clear(env->db, env->catalog, &c->row, diag);
+        status = code_note_clear(env->db, &c->row, diag);
     if (status == STATUS_OK)
         status = rebuild_empty(&c->applier, env->db, c->name.name, diag);
     if (status == STATUS_OK)
@@ -433,10 +421,10 @@ static enum status reset_all(struct consumer *c,
     if (status == STATUS_OK && end == CHECKPOINT_NONE)
         status = drop_all(c, epoch, diag);
     if (status == STATUS_OK)
-        status = registry_rebuilt(env->db, env->catalog, &c->row, epoch,
+        status = registry_rebuilt(env->db, &c->row, epoch,
                                   clock_now(env->clock), diag);
     if (status == STATUS_OK && c->declaration.fingerprint != NULL)
-        status = registry_fingerprint_rebuild(env->db, env->catalog, &c->row,
+        status = registry_fingerprint_rebuild(env->db, &c->row,
                                               c->declaration.fingerprint, diag);
     return status;
 }
@@ -493,8 +481,7 @@ static enum status lock_consumer(struct consumer *c,
                                  struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    enum status status = registry_read(env->db, env->catalog, &c->name, &c->row,
-                                       diag);
+    enum status status = registry_read(env->db, &c->name, &c->row, diag);
 
     if (status == STATUS_OK && !c->row.exists)
         return diag_set(diag, STATUS_REFUSED,
@@ -503,11 +490,11 @@ static enum status lock_consumer(struct consumer *c,
                         "unsubscribed",
                         c->name.type, c->name.name);
     if (status == STATUS_OK)
-        status = checkpoint_lock_all(env->db, env->catalog, c->row.id, diag);
+        status = checkpoint_lock_all(env->db, c->row.id, diag);
     for (size_t i = 0; status == STATUS_OK && i < c->sources.count; i++)
-        status = registry_subscribe(
-            env->db, env->catalog, &c->name, c->sources.names[i],
-            env->partitions, env->ids, clock_now(env->clock), &c->row, diag);
+        status = registry_subscribe(env->db, &c->name, c->sources.names[i],
+                                    env->partitions, env->ids,
+                                    clock_now(env->clock), &c->row, diag);
     return status == STATUS_OK ? lock_result(c, lock, result, diag) : status;
 }
 
@@ -545,15 +532,15 @@ static enum status hold(struct consumer *c, struct diag *diag)
     const struct consumer_env *env = c->env;
     struct fingerprint unfinished = *c->declaration.fingerprint;
     char text[FINGERPRINT_MAX + 1];
-    enum status status = registry_set_state(
-        env->db, env->catalog, &c->row, CONSUMER_HALTED,
-        HALT_DECLARATION_CHANGED, clock_now(env->clock), diag);
+    enum status status = registry_set_state(env->db, &c->row, CONSUMER_HALTED,
+                                            HALT_DECLARATION_CHANGED,
+                                            clock_now(env->clock), diag);
 
     strcpy(unfinished.part[FINGERPRINT_SHAPE], "unfinished");
     if (status != STATUS_OK)
         return status;
     fingerprint_accept(registry_fingerprint(&c->row), &unfinished, text);
-    return registry_fingerprint_set(env->db, env->catalog, &c->row, text, diag);
+    return registry_fingerprint_set(env->db, &c->row, text, diag);
 }
 
 /* Undoes `hold`, unless another process has changed the row. */
@@ -564,16 +551,15 @@ static enum status release(struct consumer *c,
     const struct db_value params[] = {
         db_string(before->id), db_text_value(registry_fingerprint(before)),
         db_text_value(registry_fingerprint(&c->row))};
-    enum status status = checkpoint_lock_all(env->db, env->catalog, before->id,
-                                             diag);
+    enum status status = checkpoint_lock_all(env->db, before->id, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(
-            env->db, catalog_sql(env->catalog, SQL_CONSUMER_SET_FINGERPRINT),
-            params, 3, 1, -1, diag);
+        status = db_queue(env->db,
+                          DB_BIND_ALL(SQL_CONSUMER_SET_FINGERPRINT, params), 1,
+                          -1, diag);
     if (status != STATUS_OK)
         return status;
-    return registry_set_state(env->db, env->catalog, before, before->state,
+    return registry_set_state(env->db, before, before->state,
                               before->halt_reason, before->state_since, diag);
 }
 
@@ -624,8 +610,6 @@ enum status rebuild_start(struct consumer *c, const struct rebuild_terms *terms,
         status = move(c, &lock, OPERATOR_REBUILD, result, diag);
     if (status == STATUS_OK)
         status = reset_all(c, &lock, terms, result, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+    status = db_end(db, status, diag);
     return end_reset(c, status, diag);
 }

@@ -74,12 +74,12 @@ static enum status finish(struct consumer *c, bool *read, bool *more,
     status = sweep(c, more, diag);
     if (status == STATUS_OK && !*more &&
         fingerprint_was_replaced(registry_fingerprint(&c->row)))
-        status = compaction_expire_tombstones(env->db, env->catalog, env->names,
-                                              c->name.name, diag);
+        status = compaction_expire_tombstones(env->db, env->names, c->name.name,
+                                              diag);
     for (size_t i = 0; status == STATUS_OK && !*more && i < c->sources.count;
          i++)
-        status = checkpoint_replayed(env->db, env->catalog, c->row.id,
-                                     c->sources.names[i], diag);
+        status = checkpoint_replayed(env->db, c->row.id, c->sources.names[i],
+                                     diag);
     return status;
 }
 
@@ -101,8 +101,8 @@ static enum status await_others(struct consumer *c, bool *read,
     checkpoints_init(&stored, c->checkpoints.stored.partitions);
     status = db_begin(env->db, diag);
     if (status == STATUS_OK)
-        status = checkpoint_read(env->db, env->catalog, c->row.id, c->source,
-                                 &stored, &lock, diag);
+        status = checkpoint_read(env->db, c->row.id, c->source, &stored, &lock,
+                                 diag);
     if (status == STATUS_OK)
         status = all_have_read(c, &lock, &replay, read, diag);
     db_rollback(env->db);

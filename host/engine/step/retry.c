@@ -375,13 +375,13 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
     if (status == STATUS_OK && nfailed > 0 && env->keeps_traces)
         status = write_traces(c, batch, diag);
     if (status == STATUS_OK)
-        status = undelivered_dead_letter_key(env->db, env->catalog, c->row.id,
-                                             c->source, dead, ndead, diag);
+        status = undelivered_dead_letter_key(env->db, c->row.id, c->source,
+                                             dead, ndead, diag);
     if (status == STATUS_OK)
-        status = undelivered_delete(env->db, env->catalog, gone, ngone, diag);
+        status = undelivered_delete(env->db, gone, ngone, diag);
     if (status == STATUS_OK)
-        status = checkpoint_still(env->db, env->catalog, c->row.id,
-                                  c->row.epoch, c->topic_on, diag);
+        status = checkpoint_still(env->db, c->row.id, c->row.epoch, c->topic_on,
+                                  diag);
     if (status == STATUS_OK)
         status = entries_record(c, halt, diag);
     return status == STATUS_OK ? parked_record(c, diag) : status;
@@ -398,8 +398,8 @@ static enum status find_bound(struct consumer *c, struct diag *diag)
     r->after = alias_is_used(c) ? CHECKPOINT_NONE : consumer_lowest_stored(c);
     if (r->after == CHECKPOINT_NONE)
         return STATUS_OK;
-    status = undelivered_bound(c->env->db, c->env->catalog, c->row.id,
-                               c->source, &r->after, diag);
+    status = undelivered_bound(c->env->db, c->row.id, c->source, &r->after,
+                               diag);
     r->bounded = status == STATUS_OK;
     r->bounded_at = consumer_time(c->env);
     return status;
@@ -416,11 +416,10 @@ static enum status read_rows(struct consumer *c, struct batch *batch,
         status = find_bound(c, diag);
     if (status != STATUS_OK)
         return status;
-    return undelivered_due(env->db, env->catalog, c->row.id, c->source,
-                           &c->leases, alias_is_used(c), c->retries.after,
-                           drain_clock(c, now), limit, env->batch_bytes,
-                           &c->arena, &batch->rows, due, &batch->whole,
-                           &batch->behind, diag);
+    return undelivered_due(
+        env->db, c->row.id, c->source, &c->leases, alias_is_used(c),
+        c->retries.after, drain_clock(c, now), limit, env->batch_bytes,
+        &c->arena, &batch->rows, due, &batch->whole, &batch->behind, diag);
 }
 
 static enum status read_due(struct consumer *c, struct batch *batch,
@@ -490,9 +489,8 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     if (status != STATUS_OK || batch->prepares)
         return status;
     if (batch->count == 0)
-        return undelivered_next(env->db, env->catalog, c->row.id, c->source,
-                                &c->leases, c->retries.after,
-                                &c->retries.next_at, diag);
+        return undelivered_next(env->db, c->row.id, c->source, &c->leases,
+                                c->retries.after, &c->retries.next_at, diag);
     batch->attempts = arena_alloc(&c->arena,
                                   batch->count * sizeof(*batch->attempts));
     status = rows_to_units(c, batch, diag);

@@ -18,13 +18,11 @@
 static enum status revive(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    enum status status = undelivered_revive(env->db, env->catalog, c->row.id,
-                                            diag);
+    enum status status = undelivered_revive(env->db, c->row.id, diag);
 
     if (status == STATUS_OK)
-        status = registry_set_state(env->db, env->catalog, &c->row,
-                                    CONSUMER_RUNNING, HALT_NONE,
-                                    clock_now(env->clock), diag);
+        status = registry_set_state(env->db, &c->row, CONSUMER_RUNNING,
+                                    HALT_NONE, clock_now(env->clock), diag);
     if (status == STATUS_OK) {
         c->row.state = CONSUMER_RUNNING;
         c->row.halt_reason = HALT_NONE;
@@ -45,11 +43,11 @@ static int64_t uneven_end(const struct checkpoints *stored)
 static enum status begin_at(struct consumer *c, int64_t end, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    const struct db_value params[] = {db_string(c->row.id),
-                                      db_string(c->source), db_integer(end)};
 
-    return db_execute(env->db, catalog_sql(env->catalog, SQL_CHECKPOINT_BEGIN),
-                      params, 3, NULL, diag);
+    return db_execute(env->db,
+                      SQL(CHECKPOINT_BEGIN, db_string(c->row.id),
+                          db_string(c->source), db_integer(end)),
+                      NULL, diag);
 }
 
 /* Reads the consumer's row. Sets *known if it has checkpoints of its source. */
@@ -59,13 +57,12 @@ static enum status find_checkpoints(struct consumer *c,
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock;
-    enum status status = registry_read(env->db, env->catalog, &c->name, row,
-                                       diag);
+    enum status status = registry_read(env->db, &c->name, row, diag);
 
     *known = false;
     if (status != STATUS_OK || !row->exists)
         return status;
-    status = checkpoint_read(env->db, env->catalog, row->id, c->source,
+    status = checkpoint_read(env->db, row->id, c->source,
                              &c->checkpoints.stored, &lock, diag);
     *known = status == STATUS_OK;
     return status == STATUS_REFUSED ? STATUS_OK : status;
@@ -86,8 +83,7 @@ static enum status find_saga_history(struct consumer *c, int64_t *end,
     status = find_checkpoints(c, &row, &known, diag);
     if (status != STATUS_OK || known)
         return status;
-    return topic_mark_poll(&env->topics, env->db, env->catalog, c->source, end,
-                           diag);
+    return topic_mark_poll(&env->topics, env->db, c->source, end, diag);
 }
 
 /* Whether the source is new to the projection because its declaration has
@@ -109,14 +105,12 @@ static enum status reserve_name(const struct consumer *c, const char *earlier,
     const struct consumer_name name = {c->name.type, earlier};
     const char *successor;
     struct consumer_row row;
-    enum status status = former_read(env->db, env->catalog, earlier, arena,
-                                     &successor, diag);
+    enum status status = former_read(env->db, earlier, arena, &successor, diag);
 
     if (status == STATUS_OK && successor == NULL)
-        status = former_write(env->db, env->catalog, earlier, c->name.name,
-                              diag);
+        status = former_write(env->db, earlier, c->name.name, diag);
     if (status == STATUS_OK)
-        status = registry_read(env->db, env->catalog, &name, &row, diag);
+        status = registry_read(env->db, &name, &row, diag);
     if (status != STATUS_OK || !row.exists)
         return status;
     return diag_set(diag, STATUS_REFUSED,
@@ -133,9 +127,8 @@ static enum status check_not_renamed(struct consumer *c, struct diag *diag)
     enum status status = STATUS_OK;
 
     if (strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) != 0)
-        status = former_read(c->env->db, c->env->catalog,
-                             former_name_of(&c->name, &arena), &arena,
-                             &successor, diag);
+        status = former_read(c->env->db, former_name_of(&c->name, &arena),
+                             &arena, &successor, diag);
     c->declaration.superseded = successor != NULL;
     if (successor != NULL)
         status = diag_set(diag, STATUS_REFUSED,
@@ -158,7 +151,7 @@ static enum status check_rename_done(const struct consumer *c,
         const struct consumer_name name = {c->name.type,
                                            c->options.renamed_from[i].data};
 
-        status = registry_read(c->env->db, c->env->catalog, &name, &row, diag);
+        status = registry_read(c->env->db, &name, &row, diag);
         if (status == STATUS_OK && row.exists)
             status = diag_set(
                 diag, STATUS_REFUSED,
@@ -182,7 +175,7 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
     /* An archive must either see the new checkpoints, or be seen by them. */
     if (status == STATUS_OK && !known &&
         strcmp(c->source, TOPIC_EVENT_STORE) == 0)
-        status = archived_streams_hold(env->db, env->catalog, diag);
+        status = archived_streams_hold(env->db, diag);
     if (status == STATUS_OK && !before.exists)
         status = check_not_renamed(c, diag);
     if (status == STATUS_OK && !before.exists &&
@@ -191,7 +184,7 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
         status = check_rename_done(c, diag);
     }
     if (status == STATUS_OK)
-        status = registry_subscribe(env->db, env->catalog, &c->name, c->source,
+        status = registry_subscribe(env->db, &c->name, c->source,
                                     env->partitions, env->ids,
                                     clock_now(env->clock), &c->row, diag);
     if (status != STATUS_OK ||
@@ -200,8 +193,7 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
     registered = before.exists && strcmp(before.id, c->row.id) == 0;
     if (registered && (known || gains_source(c)))
         return STATUS_OK;
-    status = former_read(env->db, env->catalog, c->name.name, &arena,
-                         &successor, diag);
+    status = former_read(env->db, c->name.name, &arena, &successor, diag);
     if (status == STATUS_OK && successor != NULL &&
         (!registered || strcmp(successor, c->name.name) == 0))
         status = diag_set(
@@ -229,7 +221,7 @@ static enum status begin_start(const struct consumer *c, struct diag *diag)
     enum status status = STATUS_OK;
 
     if (strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) == 0)
-        status = registry_read(db, c->env->catalog, &c->name, &row, diag);
+        status = registry_read(db, &c->name, &row, diag);
     if (status != STATUS_OK)
         return status;
     return row.exists ? db_begin(db, diag) : schema_lock(db, diag);
@@ -244,8 +236,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     enum status status = deadline_clock(env->db, env->clock, &now, diag);
 
     if (status == STATUS_OK && c->options.starts_now)
-        status = topic_mark_poll(&env->topics, env->db, env->catalog, c->source,
-                                 &end, diag);
+        status = topic_mark_poll(&env->topics, env->db, c->source, &end, diag);
     else if (status == STATUS_OK)
         status = find_saga_history(c, &end, diag);
     if (status == STATUS_OK)
@@ -262,8 +253,8 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK && revives)
         status = revive(c, diag);
     if (status == STATUS_OK)
-        status = owner_deploy(env->db, env->catalog, c->row.id,
-                              c->declaration.version, false, diag);
+        status = owner_deploy(env->db, c->row.id, c->declaration.version, false,
+                              diag);
     if (status == STATUS_OK)
         status = declared_check(c, true, &outcome, diag);
     if (status == STATUS_OK && c->options.filter.previous)
@@ -271,11 +262,8 @@ static enum status start_once(struct consumer *c, struct diag *diag)
                                       diag);
     if (status == STATUS_OK)
         status = checkpoint_cache_load(c, diag);
+    status = db_end(env->db, status, diag);
     if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
-    if (status != STATUS_OK)
-        db_rollback(env->db);
-    else
         declared_log(c, &outcome);
     if (status == STATUS_OK && revives)
         c->retries.level_to = uneven_end(&c->checkpoints.stored);
@@ -313,7 +301,7 @@ enum status start_open(struct consumer *c, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    status = registry_read(env->db, env->catalog, &c->name, &c->row, diag);
+    status = registry_read(env->db, &c->name, &c->row, diag);
     if (status == STATUS_OK && !c->row.exists)
         status = diag_set(
             diag, STATUS_REFUSED,

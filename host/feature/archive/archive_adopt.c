@@ -22,9 +22,7 @@ static enum status read_changes(const struct application *app, int64_t *changes,
     bool found;
 
     *changes = 0;
-    return db_query_int64(app->db,
-                          catalog_sql(app->catalog, SQL_ARCHIVE_CHANGES), NULL,
-                          0, changes, &found, diag);
+    return db_query_int64(app->db, SQL(ARCHIVE_CHANGES), changes, &found, diag);
 }
 
 enum status archive_adopt_open(struct archive_work *work,
@@ -190,21 +188,20 @@ static enum status reduce(struct archive_work *former,
     const struct db_value id = db_uuid(record->id);
     int64_t end = 0;
     bool found;
-    enum status status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_ARCHIVE_STREAMS_END), &id, 1,
-        &end, &found, diag);
+    enum status status = db_query_int64(app->db, SQL(ARCHIVE_STREAMS_END, id),
+                                        &end, &found, diag);
 
     if (status == STATUS_OK && end == 0)
         return archive_work_release(former, ARCHIVE_RESTORED, diag);
     for (size_t i = 0; status == STATUS_OK && i < share->ntypes; i++) {
         const struct archive_type *t = &share->types[i];
-        const struct db_value params[] = {
-            id, db_text_value(t->aggregate_type), db_text_value(t->event_type),
-            db_integer(t->events), db_integer(t->deleted)};
 
         status = db_execute(app->db,
-                            catalog_sql(app->catalog, SQL_ARCHIVE_TYPES_REDUCE),
-                            params, 5, NULL, diag);
+                            SQL(ARCHIVE_TYPES_REDUCE, id,
+                                db_text_value(t->aggregate_type),
+                                db_text_value(t->event_type),
+                                db_integer(t->events), db_integer(t->deleted)),
+                            NULL, diag);
     }
     record->last_position = end;
     /* An unfinished deletion would delete the restored events again. */
@@ -241,15 +238,12 @@ static enum status take(struct archive_work *work, void *arg, struct diag *diag)
     if (status == STATUS_OK)
         status = archive_work_save(work, diag);
     if (status == STATUS_OK)
-        status = db_execute(app->db,
-                            catalog_sql(app->catalog, SQL_ARCHIVE_TYPES_DELETE),
-                            &id, 1, NULL, diag);
+        status = db_execute(app->db, SQL(ARCHIVE_TYPES_DELETE, id), NULL, diag);
     if (status == STATUS_OK)
         status = archive_commit_types(work, false, diag);
     if (status != STATUS_OK)
         return status;
-    return db_execute(app->db, catalog_sql(app->catalog, SQL_ARCHIVE_MARK_SET),
-                      NULL, 0, NULL, diag);
+    return db_execute(app->db, SQL(ARCHIVE_MARK_SET), NULL, diag);
 }
 
 enum status archive_adopt_take(struct archive_work *work,

@@ -28,9 +28,7 @@ static enum status begin(struct archive_work *work, void *arg,
     if (status == STATUS_OK)
         status = archived_streams_read(&archived, diag);
     if (status == STATUS_OK && !archived.used)
-        status = db_execute(app->db,
-                            catalog_sql(app->catalog, SQL_ARCHIVE_MARK_ADD),
-                            NULL, 0, NULL, diag);
+        status = db_execute(app->db, SQL(ARCHIVE_MARK_ADD), NULL, diag);
     return status == STATUS_OK ? archive_work_save(work, diag) : status;
 }
 
@@ -55,12 +53,11 @@ static enum status check_streams(struct archive_work *work, struct diag *diag)
 {
     const struct application *app = work->app;
     const struct archive_report *report = work->report;
-    const struct db_value id = db_uuid(work->record.id);
     struct archive_holds holds = {.passed = 0};
     int64_t reserved = 0;
     bool found;
     enum status status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_ARCHIVE_STREAMS_COUNT), &id, 1,
+        app->db, SQL(ARCHIVE_STREAMS_COUNT, db_uuid(work->record.id)),
         &reserved, &found, diag);
 
     if (status == STATUS_OK)
@@ -164,8 +161,7 @@ static enum status commit(struct archive_work *work, void *arg,
         status = archive_work_save(work, diag);
     if (status != STATUS_OK)
         return status;
-    return db_execute(app->db, catalog_sql(app->catalog, SQL_ARCHIVE_MARK_SET),
-                      NULL, 0, NULL, diag);
+    return db_execute(app->db, SQL(ARCHIVE_MARK_SET), NULL, diag);
 }
 
 enum status archive_commit_file(struct archive_work *work, struct diag *diag)

@@ -98,7 +98,7 @@ enum status archive_holds_read(const struct archive_work *work, int64_t upto,
         status = archive_work_sql(work, SQL_ARCHIVE_UNDELIVERED, like, table,
                                   &holds->arena, &sql, diag);
         if (status == STATUS_OK)
-            status = db_rows_each(work->app->db, &sql, NULL, 0,
+            status = db_rows_each(work->app->db, DB_BIND(&sql),
                                   take_undelivered, &r, diag);
     }
     return status;
@@ -192,10 +192,10 @@ static enum status add_closed(struct reading *r, struct diag *diag)
                 r->types[k].len = 0;
             }
         if (count > 0)
-            status = db_rows_each(
-                app->db, catalog_sql(app->catalog, SQL_CLOSED_STREAMS_AMONG),
-                (struct db_value[]){db_text_value(type), db_texts(ids, count)},
-                2, take_closed, r->holds, diag);
+            status = db_rows_each(app->db,
+                                  SQL(CLOSED_STREAMS_AMONG, db_text_value(type),
+                                      db_texts(ids, count)),
+                                  take_closed, r->holds, diag);
     }
     return status;
 }
@@ -209,7 +209,7 @@ static enum status expire(struct archive_work *work, void *arg,
 {
     struct expiry *e = arg;
 
-    return command_results_expire(work->app->db, work->app->catalog, e->before,
+    return command_results_expire(work->app->db, e->before,
                                   SIZE(ARCHIVE_PAGE_RESULTS), &e->deleted,
                                   diag);
 }
@@ -236,9 +236,8 @@ enum status archive_holds_read_commands(struct archive_work *work,
         arena_reset(&r.arena);
         r.types = r.ids = NULL;
         r.count = r.results = 0;
-        status = db_rows_each(app->db,
-                              catalog_sql(app->catalog, SQL_ARCHIVE_RESULTS),
-                              params, 3, take_result, &r, diag);
+        status = db_rows_each(app->db, DB_BIND_ALL(SQL_ARCHIVE_RESULTS, params),
+                              take_result, &r, diag);
         if (status == STATUS_OK)
             status = add_closed(&r, diag);
     }

@@ -27,8 +27,7 @@ static enum status drop_snapshots(struct archive_work *work,
 
         if (i == 0 || !text_equal(c->events[i].aggregate_id,
                                   c->events[i - 1].aggregate_id))
-            status = db_queue(work->app->db, sql, params, 3, DB_ANY_ROWS, -1,
-                              diag);
+            status = db_write(work->app->db, DB_BIND_ALL(sql, params), diag);
     }
     return status;
 }
@@ -100,11 +99,11 @@ enum status archive_move_locate(struct archive_work *work,
         c->closings[i] = 0;
         c->archives[i] = (struct uuid){{0}};
     }
-    status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_ARCHIVE_STREAMS_AMONG),
-        (struct db_value[]){db_text_value(c->events[0].aggregate_type),
-                            db_texts(ids, l.firsts.count)},
-        2, take_stream, &l, diag);
+    status = db_rows_each(app->db,
+                          SQL(ARCHIVE_STREAMS_AMONG,
+                              db_text_value(c->events[0].aggregate_type),
+                              db_texts(ids, l.firsts.count)),
+                          take_stream, &l, diag);
     for (size_t i = 0; i < c->count; i++) {
         const int64_t first = map_get(&l.firsts, c->events[i].aggregate_id);
 

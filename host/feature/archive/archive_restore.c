@@ -49,9 +49,8 @@ static enum status find_streams(struct archive_work *work,
     enum status status = archive_work_compare(work, diag);
 
     if (status == STATUS_OK && a->nrecords > 0)
-        status = db_query_int64(
-            app->db, catalog_sql(app->catalog, SQL_ARCHIVE_STREAMS_COUNT), &id,
-            1, &own, &found, diag);
+        status = db_query_int64(app->db, SQL(ARCHIVE_STREAMS_COUNT, id), &own,
+                                &found, diag);
     if (status == STATUS_OK && a->nrecords > 0 && own < work->report->streams)
         status = archive_adopt_survey(work, a, diag);
     *needed = a->count > 0 || (work->record.state != ARCHIVE_NONE &&
@@ -93,9 +92,8 @@ static enum status check_consumers(struct archive_work *work, bool marks,
                             work->file.path, s->name);
         report->incomplete[report->nincomplete++] = text_of(s->name);
         if (marks)
-            status = archived_replay_flag(app->db, app->catalog, s->id,
-                                          TOPIC_EVENT_STORE, archived.through,
-                                          diag);
+            status = archived_replay_flag(app->db, s->id, TOPIC_EVENT_STORE,
+                                          archived.through, diag);
     }
     return status;
 }

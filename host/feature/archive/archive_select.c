@@ -157,10 +157,10 @@ static enum status check_ends(struct selection *s, struct diag *diag)
     for (size_t i = 0; i < s->count; i++)
         ids[i] = s->streams[i].id;
     if (status == STATUS_OK)
-        status = db_rows_each(s->work->app->db, &sql,
-                              (struct db_value[]){db_text_value(s->type),
-                                                  db_texts(ids, s->count)},
-                              2, take_end, s, diag);
+        status = db_rows_each(
+            s->work->app->db,
+            DB_BIND(&sql, db_text_value(s->type), db_texts(ids, s->count)),
+            take_end, s, diag);
     for (size_t i = 0; i < s->count; i++) {
         if (!s->streams[i].whole)
             continue;
@@ -196,9 +196,8 @@ static enum status select_page(struct selection *s, struct diag *diag)
 
     arena_reset(&s->arena);
     s->seen = s->count = 0;
-    status = db_rows_each(app->db,
-                          catalog_sql(app->catalog, SQL_ARCHIVE_CANDIDATES),
-                          params, 3, take_candidate, s, diag);
+    status = db_rows_each(app->db, DB_BIND_ALL(SQL_ARCHIVE_CANDIDATES, params),
+                          take_candidate, s, diag);
     if (status == STATUS_OK && s->count > 0)
         status = check_ends(s, diag);
     if (status == STATUS_OK && s->count > 0 && !s->work->order->dry_run)
@@ -216,7 +215,7 @@ enum status archive_select(struct archive_work *work, struct diag *diag)
     struct state_row *types;
     size_t count = 0;
     int64_t end = 0;
-    enum status status = state_table_open(&state, app->db, app->catalog,
+    enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
     if (status == STATUS_OK)
@@ -233,8 +232,8 @@ enum status archive_select(struct archive_work *work, struct diag *diag)
     /* A stream that closes later could have a command result that is not read.
      */
     if (status == STATUS_OK)
-        status = topic_mark_poll(&app->topics, app->db, app->catalog,
-                                 TOPIC_EVENT_STORE, &end, diag);
+        status = topic_mark_poll(&app->topics, app->db, TOPIC_EVENT_STORE, &end,
+                                 diag);
     if (status == STATUS_OK)
         status = archive_holds_read(work, end, &s.holds, diag);
     work->selected_at = clock_monotonic();

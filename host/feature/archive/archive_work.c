@@ -28,15 +28,10 @@ static enum status transact_once(void *arg, struct diag *diag)
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK && t->alone)
-        status = db_queue(app->db,
-                          catalog_sql(app->catalog, SQL_ARCHIVE_GATE_CLOSE),
-                          NULL, 0, DB_ANY_ROWS, -1, diag);
+        status = db_write(app->db, SQL(ARCHIVE_GATE_CLOSE), diag);
     if (status == STATUS_OK)
         status = t->step(t->work, t->arg, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+    return db_end(app->db, status, diag);
 }
 
 enum status archive_work_transact(struct archive_work *work, bool alone,
@@ -80,9 +75,8 @@ enum status archive_work_begin(const struct archive_work *work,
     if (!text_utf8_valid(text_of(work->report->path)))
         return diag_set(diag, STATUS_USAGE, "the file's path must be UTF-8");
     if (catalog_raw(db_dialect(app->db), SQL_ARCHIVE_CLUSTER).len > 0)
-        status = db_query_int64(app->db,
-                                catalog_sql(app->catalog, SQL_ARCHIVE_CLUSTER),
-                                NULL, 0, &cluster, &found, diag);
+        status = db_query_int64(app->db, SQL(ARCHIVE_CLUSTER), &cluster, &found,
+                                diag);
     if (status != STATUS_OK || cluster == 0)
         return status;
     return diag_set(diag, STATUS_REFUSED,
@@ -93,7 +87,7 @@ enum status archive_work_begin(const struct archive_work *work,
 enum status archive_work_store(const struct archive_work *work, int64_t *store,
                                struct diag *diag)
 {
-    return installation_time(work->app->db, work->app->catalog, store, diag);
+    return installation_time(work->app->db, store, diag);
 }
 
 enum status archive_work_read_rules(struct archive_work *work,
@@ -165,9 +159,8 @@ enum status archive_work_list(const struct archive_work *work,
                                           TABLE_ARCHIVES, &exists, diag);
 
     if (status == STATUS_OK && exists)
-        status = db_rows_each(app->db,
-                              catalog_sql(app->catalog, SQL_ARCHIVE_LIST), NULL,
-                              0, take_record, &list, diag);
+        status = db_rows_each(app->db, SQL(ARCHIVE_LIST), take_record, &list,
+                              diag);
     *records = list.items;
     *count = list.count;
     return status;
@@ -178,9 +171,8 @@ enum status archive_work_lock(struct archive_work *work, struct diag *diag)
     const struct db_value id = db_uuid(work->record.id);
 
     work->record.state = ARCHIVE_NONE;
-    return db_rows_each(work->app->db,
-                        catalog_sql(work->app->catalog, SQL_ARCHIVE_LOCK), &id,
-                        1, take_progress, &work->record, diag);
+    return db_rows_each(work->app->db, SQL(ARCHIVE_LOCK, id), take_progress,
+                        &work->record, diag);
 }
 
 enum status archive_work_overtaken(const struct archive_work *work,
@@ -259,21 +251,17 @@ enum status archive_work_release(struct archive_work *work,
 {
     const struct application *app = work->app;
     const struct db_value id = db_uuid(work->record.id);
-    enum status status = db_execute(
-        app->db, catalog_sql(app->catalog, SQL_ARCHIVE_RELEASE), &id, 1, NULL,
-        diag);
+    enum status status = db_execute(app->db, SQL(ARCHIVE_RELEASE, id), NULL,
+                                    diag);
 
     work->record.state = state;
     if (status == STATUS_OK)
-        status = db_execute(app->db,
-                            catalog_sql(app->catalog, SQL_ARCHIVE_TYPES_DELETE),
-                            &id, 1, NULL, diag);
+        status = db_execute(app->db, SQL(ARCHIVE_TYPES_DELETE, id), NULL, diag);
     if (status == STATUS_OK)
         status = archive_work_save(work, diag);
     if (status != STATUS_OK)
         return status;
-    return db_execute(app->db, catalog_sql(app->catalog, SQL_ARCHIVE_MARK_SET),
-                      NULL, 0, NULL, diag);
+    return db_execute(app->db, SQL(ARCHIVE_MARK_SET), NULL, diag);
 }
 
 /* --- the file ------------------------------------------------------------- */
@@ -421,9 +409,8 @@ enum status archive_work_subscribers(const struct archive_work *work,
                                      size_t *count, struct diag *diag)
 {
     struct listing list = {.arena = work->report->arena};
-    enum status status = db_rows_each(
-        work->app->db, catalog_sql(work->app->catalog, SQL_ARCHIVE_SUBSCRIBERS),
-        NULL, 0, take_subscriber, &list, diag);
+    enum status status = db_rows_each(work->app->db, SQL(ARCHIVE_SUBSCRIBERS),
+                                      take_subscriber, &list, diag);
 
     *items = list.items;
     *count = list.count;

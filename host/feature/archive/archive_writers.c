@@ -23,8 +23,8 @@ enum status archive_writers_await(const struct archive_work *work, int64_t upto,
     for (int i = 0; i < POLLS; i++) {
         bool found;
         enum status status = db_query_int64(
-            app->db, catalog_sql(app->catalog, SQL_ARCHIVE_SNAPSHOTS), params,
-            2, &pid, &found, diag);
+            app->db, DB_BIND_ALL(SQL_ARCHIVE_SNAPSHOTS, params), &pid, &found,
+            diag);
 
         if (status != STATUS_OK || !found)
             return status;

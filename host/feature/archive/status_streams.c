@@ -85,8 +85,7 @@ static enum status read_rows(struct application *app, enum table_id table,
 {
     if (!optional_tables_can_read(app, table))
         return STATUS_OK;
-    return db_rows_each(app->db, catalog_sql(app->catalog, statement), NULL, 0,
-                        fn, own, diag);
+    return db_rows_each(app->db, DB_BIND(statement), fn, own, diag);
 }
 
 static enum status read_all(void *self, const struct status_reading *reading,
@@ -102,9 +101,8 @@ static enum status read_all(void *self, const struct status_reading *reading,
     status = read_rows(app, TABLE_CLOSED_STREAMS, SQL_CLOSED_STREAMS_COUNT,
                        take_closed, own, diag);
     if (status == STATUS_OK)
-        status = db_query_int64(app->db,
-                                catalog_sql(app->catalog, SQL_ARCHIVE_MARK),
-                                NULL, 0, &through, &used, diag);
+        status = db_query_int64(app->db, SQL(ARCHIVE_MARK), &through, &used,
+                                diag);
     if (status == STATUS_OK && used)
         status = read_rows(app, TABLE_ARCHIVES, SQL_ARCHIVE_STREAMS_BY_FILE,
                            take_archived, own, diag);

@@ -157,10 +157,7 @@ static enum status empty_target(struct copy *c, struct db *db,
 
     if (status == STATUS_OK)
         status = empty_tables(c, db, true, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 static enum status create_target(struct copy *c, struct db *db,
@@ -182,9 +179,7 @@ static enum status create_target(struct copy *c, struct db *db,
     if (status == STATUS_OK)
         status = fill_execute(db, &settings->names, SQL_SCHEMA_VERSION_WRITE,
                               mark, 2, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+    status = db_end(db, status, diag);
     if (status == STATUS_OK)
         status = application_reach(c->to, APPLICATION_DATABASE, diag);
     if (status == STATUS_OK)
@@ -256,7 +251,7 @@ static enum status run_lines(struct db *db, const struct generated_ddl *ddl,
         const struct db_sql sql = db_sql_make(text_of(ddl->lines[i]),
                                               DB_PERSON);
 
-        status = db_execute(db, &sql, NULL, 0, NULL, diag);
+        status = db_execute(db, DB_BIND(&sql), NULL, diag);
     }
     return status;
 }
@@ -275,10 +270,10 @@ static enum status load_application_tables(struct copy *c, struct diag *diag)
     for (; count < c->plan.count && items[count].like == TABLE_COUNT; count++)
         for (int suspend = 0; status == STATUS_OK && suspend < 2; suspend++)
             status = generated_ddl_read(
-                db, catalog_sql(c->to->catalog, SQL_COPY_CHECKS),
-                (struct db_value[]){db_string(items[count].table.name[COPY_TO]),
-                                    db_integer(suspend)},
-                2, &checks[suspend], diag);
+                db,
+                SQL(COPY_CHECKS, db_string(items[count].table.name[COPY_TO]),
+                    db_integer(suspend)),
+                &checks[suspend], diag);
     if (status == STATUS_OK && checks[1].count > 0) {
         status = db_begin(db, diag);
         if (status == STATUS_OK)

@@ -39,7 +39,7 @@ enum status copy_limit_server(struct db *db, struct arena *arena,
     if (text.data == NULL)
         return STATUS_OK;
     sql = db_sql_make(text, DB_HOST);
-    return db_rows_each(db, &sql, NULL, 0, take_server,
+    return db_rows_each(db, DB_BIND(&sql), take_server,
                         &(struct reading){arena, server}, diag);
 }
 

@@ -64,7 +64,7 @@ enum status copy_plan_read(struct copy_plan *plan, enum copy_side side,
 
     map_free(&plan->catalogs[side].found);
     plan->catalogs[side] = (struct copy_catalog){.found = MAP_EMPTY};
-    return db_rows_each(db, &sql, NULL, 0, take_name,
+    return db_rows_each(db, DB_BIND(&sql), take_name,
                         &(struct reading){&plan->arena, &plan->catalogs[side]},
                         diag);
 }

@@ -41,12 +41,11 @@ static enum status carry_counters(struct application *from,
     /* Other databases raise the counter of a column at each insert. */
     for (size_t i = 0; status == STATUS_OK && sequences && i < plan->count; i++)
         status = generated_ddl_run(
-            to->db, catalog_sql(to->catalog, SQL_COPY_SEQUENCES),
-            (struct db_value[]){db_string(plan->items[i].table.name[COPY_TO])},
-            1, diag);
+            to->db,
+            SQL(COPY_SEQUENCES, db_string(plan->items[i].table.name[COPY_TO])),
+            diag);
     if (status == STATUS_OK && sequences)
-        status = generated_ddl_run(
-            to->db, catalog_sql(to->catalog, SQL_COPY_VIEWS), NULL, 0, diag);
+        status = generated_ddl_run(to->db, SQL(COPY_VIEWS), diag);
     return status;
 }
 
@@ -74,11 +73,11 @@ static enum status raise_counter(void *arg, struct db_rows *row,
 
     if (copy_plan_is_own(&r->to->settings->names, name))
         return STATUS_OK;
-    return generated_ddl_run(
-        r->to->db, catalog_sql(r->to->catalog, SQL_COPY_COUNTER_RAISE),
-        (struct db_value[]){db_string(table != NULL ? table : name),
-                            db_integer(db_get_int64(row, 1))},
-        2, diag);
+    return generated_ddl_run(r->to->db,
+                             SQL(COPY_COUNTER_RAISE,
+                                 db_string(table != NULL ? table : name),
+                                 db_integer(db_get_int64(row, 1))),
+                             diag);
 }
 
 /* The application's own counters must not hand out the numbers of deleted rows.
@@ -88,9 +87,8 @@ static enum status carry_own_counters(struct application *from,
                                       struct copy_plan *plan, struct diag *diag)
 {
     struct generated_ddl queries = {.count = 0};
-    enum status status = generated_ddl_read(
-        from->db, catalog_sql(from->catalog, SQL_COPY_COUNTERS), NULL, 0,
-        &queries, diag);
+    enum status status = generated_ddl_read(from->db, SQL(COPY_COUNTERS),
+                                            &queries, diag);
 
     if (status == STATUS_OK)
         status = db_begin_schema(to->db, diag);
@@ -98,12 +96,10 @@ static enum status carry_own_counters(struct application *from,
         const struct db_sql sql = db_sql_make(text_of(queries.lines[i]),
                                               DB_HOST);
 
-        status = db_rows_each(from->db, &sql, NULL, 0, raise_counter,
+        status = db_rows_each(from->db, DB_BIND(&sql), raise_counter,
                               &(struct raising){to, plan}, diag);
     }
-    if (status == STATUS_OK)
-        status = db_commit(to->db, NULL, diag);
-    db_rollback(to->db);
+    status = db_end(to->db, status, diag);
     arena_free(&queries.arena);
     return status;
 }
@@ -125,12 +121,11 @@ static enum status carry_fingerprints(struct application *from,
 
         if (declared_consumer_find(from, list[i].name, &before, NULL) ==
             STATUS_OK)
-            status = registry_read(to->db, to->catalog, &name, &row, diag);
+            status = registry_read(to->db, &name, &row, diag);
         if (status == STATUS_OK && row.exists && row.has_fingerprint &&
             fingerprint_rename(registry_fingerprint(&row), &before->fingerprint,
                                &list[i].fingerprint, text))
-            status = registry_fingerprint_set(to->db, to->catalog, &row, text,
-                                              diag);
+            status = registry_fingerprint_set(to->db, &row, text, diag);
     }
     return status;
 }
@@ -140,12 +135,12 @@ static enum status merge_calls(void *arg, struct db_rows *row,
                                struct diag *diag)
 {
     struct application *to = arg;
-    const struct db_value values[] = {db_uuid(db_get_uuid(row, 0)),
-                                      db_text_value(db_get_text(row, 1)),
-                                      db_timestamp(db_get_timestamp(row, 2))};
 
-    return db_queue(to->db, catalog_sql(to->catalog, SQL_COPY_CALL_KEYS_MERGE),
-                    values, 3, DB_ANY_ROWS, -1, diag) == STATUS_OK
+    return db_write(to->db,
+                    SQL(COPY_CALL_KEYS_MERGE, db_uuid(db_get_uuid(row, 0)),
+                        db_text_value(db_get_text(row, 1)),
+                        db_timestamp(db_get_timestamp(row, 2))),
+                    diag) == STATUS_OK
                ? db_flush(to->db, NULL, diag)
                : diag->status;
 }
@@ -159,9 +154,7 @@ static enum status carry_calls(struct application *from, struct application *to,
                                     : STATUS_OK;
 
     if (db != NULL)
-        status = db_rows_each(db,
-                              catalog_sql(from->catalog, SQL_COPY_CALL_KEYS),
-                              NULL, 0, merge_calls, to, diag);
+        status = db_rows_each(db, SQL(COPY_CALL_KEYS), merge_calls, to, diag);
     db_close(db);
     return status;
 }
@@ -179,9 +172,7 @@ enum status copy_rest(struct application *from, struct application *to,
         status = carry_fingerprints(from, to, diag);
     if (status == STATUS_OK)
         status = carry_calls(from, to, diag);
-    if (status == STATUS_OK)
-        status = db_commit(to->db, NULL, diag);
-    db_rollback(to->db);
+    status = db_end(to->db, status, diag);
     return status == STATUS_OK ? carry_own_counters(from, to, plan, diag)
                                : status;
 }

@@ -100,7 +100,7 @@ static enum status scan(struct scan *s, struct diag *diag)
     db_print_name(db, table->name[s->side], &text);
     sql = db_sql_make(buffer_text(&text), DB_PERSON);
     sql.large = true;
-    status = db_rows_each(db, &sql, NULL, 0, take_row, s, diag);
+    status = db_rows_each(db, DB_BIND(&sql), take_row, s, diag);
     buffer_free(&text);
     return status == STATUS_PERMANENT
                ? diag_wrap(diag, "table %s", table->name[s->side])
@@ -140,8 +140,8 @@ enum status copy_table_run(struct db *db, const char *verb, const char *table,
     db_print_name(db, table, &text);
     sql = db_sql_make(buffer_text(&text), DB_PERSON);
     status = number != NULL
-                 ? db_query_int64(db, &sql, NULL, 0, number, &found, diag)
-                 : db_execute(db, &sql, NULL, 0, NULL, diag);
+                 ? db_query_int64(db, DB_BIND(&sql), number, &found, diag)
+                 : db_execute(db, DB_BIND(&sql), NULL, diag);
     buffer_free(&text);
     return status;
 }

@@ -62,9 +62,8 @@ enum status erasure_announce_find(struct erasure_work *work, const char *topic,
 
     *event = (struct message){.position = 0};
     if (strcmp(topic, TOPIC_EVENT_CAPTURE) == 0)
-        return db_rows_each(app->db,
-                            catalog_sql(app->catalog, SQL_ERASURE_ANNOUNCED),
-                            &subject, 1, take_captured, &f, diag);
+        return db_rows_each(app->db, SQL(ERASURE_ANNOUNCED, subject),
+                            take_captured, &f, diag);
     for (int64_t from = 0;
          status == STATUS_OK && count == SIZE(ERASURE_ANNOUNCE_EVENTS);
          from += SIZE(ERASURE_ANNOUNCE_EVENTS)) {

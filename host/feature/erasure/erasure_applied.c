@@ -40,12 +40,12 @@ static enum status read_failures(struct standing *s, struct diag *diag)
     struct skips skips = {.arena = ARENA_EMPTY};
     size_t count = 0;
     enum status status = undelivered_recorded(
-        app->db, app->catalog, s->row.id, s->source->source, at - 1, at,
-        &s->work->arena, &rows, &count, diag);
+        app->db, s->row.id, s->source->source, at - 1, at, &s->work->arena,
+        &rows, &count, diag);
 
     if (status == STATUS_OK)
-        status = skips_read(app->db, app->catalog, s->row.id, s->source->source,
-                            at - 1, at, &skips, diag);
+        status = skips_read(app->db, s->row.id, s->source->source, at - 1, at,
+                            &skips, diag);
     s->undelivered = count > 0;
     s->skipped = skips_hold_any(&skips, at);
     skips_free(&skips);
@@ -60,9 +60,8 @@ static enum status read_standing(struct standing *s, struct diag *diag)
     enum status status;
 
     checkpoints_init(&s->checkpoints, app->settings->partitions);
-    status = checkpoint_read(app->db, app->catalog, s->row.id,
-                             s->source->source, &s->checkpoints, &s->lock,
-                             diag);
+    status = checkpoint_read(app->db, s->row.id, s->source->source,
+                             &s->checkpoints, &s->lock, diag);
     if (status == STATUS_OK)
         status = erasure_work_link(s->work, s->source, &s->event, diag);
     if (status == STATUS_OK &&
@@ -118,14 +117,14 @@ enum status erasure_applied_read(struct erasure_work *work,
     status = erasure_announce_find(work, s.source->source, &s.event, diag);
     if (status != STATUS_OK || s.event.position == 0)
         return status;
-    status = registry_read(app->db, app->catalog, &name, &s.row, diag);
+    status = registry_read(app->db, &name, &s.row, diag);
     s.behind = !s.row.exists;
     if (status == STATUS_OK && s.row.exists)
         status = read_standing(&s, diag);
     if (status == STATUS_OK)
         status = db_query_int64(app->db,
-                                catalog_sql(app->catalog, SQL_CONSUMER_HOSTS),
-                                params, 2, &hosts, &found, diag);
+                                DB_BIND_ALL(SQL_CONSUMER_HOSTS, params), &hosts,
+                                &found, diag);
     *progress = judge(&s, hosts, reason);
     return status;
 }

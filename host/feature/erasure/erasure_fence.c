@@ -35,9 +35,8 @@ static enum status read_consumers(struct consumers *c, struct diag *diag)
 {
     const struct application *app = c->work->app;
 
-    return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_ERASURE_CONSUMERS), NULL,
-                        0, take_consumer, c, diag);
+    return db_rows_each(app->db, SQL(ERASURE_CONSUMERS), take_consumer, c,
+                        diag);
 }
 
 static bool is_projection(const struct consumers *c, size_t index)
@@ -153,8 +152,7 @@ enum status erasure_fence_undeclared(struct erasure_work *work,
         if (text_equal(c.types[i], TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)) &&
             (d == NULL || (d->kind == DECLARATION_PROJECTION &&
                            erasure_work_has_name(&work->kept, d->table))))
-            status = checkpoint_lock_all(app->db, app->catalog, c.ids[i].data,
-                                         diag);
+            status = checkpoint_lock_all(app->db, c.ids[i].data, diag);
     }
     return status;
 }
@@ -166,8 +164,7 @@ enum status erasure_fence_wait(struct erasure_work *work, struct diag *diag)
     enum status status = read_consumers(&c, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < c.count; i++) {
-        status = checkpoint_lock_all(app->db, app->catalog, c.ids[i].data,
-                                     diag);
+        status = checkpoint_lock_all(app->db, c.ids[i].data, diag);
         if (!text_equal(c.types[i], TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)))
             continue;
         if (map_get(&work->unstarted, c.names[i]) != MAP_ABSENT)
@@ -177,8 +174,7 @@ enum status erasure_fence_wait(struct erasure_work *work, struct diag *diag)
     }
     if (status != STATUS_OK)
         return status;
-    return db_queue(app->db, catalog_sql(app->catalog, SQL_ERASURE_GATE_CLOSE),
-                    NULL, 0, DB_ANY_ROWS, -1, diag);
+    return db_write(app->db, SQL(ERASURE_GATE_CLOSE), diag);
 }
 
 enum status erasure_fence_raise(struct erasure_work *work, struct diag *diag)
@@ -189,18 +185,15 @@ enum status erasure_fence_raise(struct erasure_work *work, struct diag *diag)
 
     /* Missing leases are created, so that none can be taken unfenced. */
     if (status == STATUS_OK && c.count > 0)
-        status = db_queue(
-            app->db, catalog_sql(app->catalog, SQL_OWNERSHIP_INSERT),
-            (struct db_value[]){db_texts(c.types, c.count),
-                                db_texts(c.names, c.count),
-                                db_integer(app->settings->partitions)},
-            3, DB_ANY_ROWS, -1, diag);
+        status = db_write(app->db,
+                          SQL(OWNERSHIP_INSERT, db_texts(c.types, c.count),
+                              db_texts(c.names, c.count),
+                              db_integer(app->settings->partitions)),
+                          diag);
     for (size_t i = 0; status == STATUS_OK && i < c.count; i++)
-        status = db_queue(app->db,
-                          catalog_sql(app->catalog, SQL_OWNERSHIP_FENCE),
-                          (struct db_value[]){db_text_value(c.types[i]),
-                                              db_text_value(c.names[i]),
-                                              db_texts(c.names, 0)},
-                          3, DB_ANY_ROWS, -1, diag);
+        status = db_write(app->db,
+                          SQL(OWNERSHIP_FENCE, db_text_value(c.types[i]),
+                              db_text_value(c.names[i]), db_texts(c.names, 0)),
+                          diag);
     return status;
 }

@@ -120,12 +120,14 @@ static enum status generate(struct review *r, const struct index *index,
 {
     const struct db_sql query = db_sql_make(
         catalog_raw(db_dialect(r->db), SQL_ERASURE_INDEX_CREATE), DB_HOST);
-    const struct db_value params[] = {
-        db_text_value(index->quoted[0]), db_text_value(index->quoted[1]),
-        db_text_value(index->quoted[2]), db_boolean(index->is_text),
-        db_boolean(online)};
 
-    return generated_ddl_read(r->db, &query, params, 5, ddl, diag);
+    return generated_ddl_read(r->db,
+                              DB_BIND(&query, db_text_value(index->quoted[0]),
+                                      db_text_value(index->quoted[1]),
+                                      db_text_value(index->quoted[2]),
+                                      db_boolean(index->is_text),
+                                      db_boolean(online)),
+                              ddl, diag);
 }
 
 static enum status create(struct review *r, const struct index *index,
@@ -142,7 +144,7 @@ static enum status create(struct review *r, const struct index *index,
         struct db_sql sql = db_sql_make(text_of(ddl.lines[i]), DB_HOST);
 
         sql.alone = true;
-        status = db_execute(r->db, &sql, NULL, 0, NULL, diag);
+        status = db_execute(r->db, DB_BIND(&sql), NULL, diag);
     }
     arena_free(&ddl.arena);
     if (status != STATUS_OK)

@@ -53,11 +53,9 @@ enum status erasure_request_lock(struct application *app,
                                  struct erasure_request *request,
                                  struct diag *diag)
 {
-    const struct db_value id = db_uuid(subject->id);
     struct reading r = {.arena = arena};
     enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_LOCK), &id, 1, take_row,
-        &r, diag);
+        app->db, SQL(ERASURE_LOCK, db_uuid(subject->id)), take_row, &r, diag);
 
     *request = r.count > 0 ? r.items[0]
                            : (struct erasure_request){.state = ERASURE_NONE};
@@ -92,9 +90,8 @@ enum status erasure_request_list(struct application *app, struct arena *arena,
                                  size_t *count, struct diag *diag)
 {
     struct reading r = {.arena = arena};
-    enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_LIST), NULL, 0, take_row,
-        &r, diag);
+    enum status status = db_rows_each(app->db, SQL(ERASURE_LIST), take_row, &r,
+                                      diag);
 
     *requests = r.items;
     *count = r.count;

@@ -31,13 +31,11 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 static enum status read_samples(struct refresh *r, const char *table,
                                 bool of_messages, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(table),
-                                      db_boolean(of_messages)};
-
     r->analyze = TEXT_NONE;
-    return db_rows_each(r->app->db,
-                        catalog_sql(r->app->catalog, SQL_ERASURE_SAMPLED),
-                        params, 2, take_row, r, diag);
+    return db_rows_each(
+        r->app->db,
+        SQL(ERASURE_SAMPLED, db_string(table), db_boolean(of_messages)),
+        take_row, r, diag);
 }
 
 static enum status refresh_table(struct refresh *r, const char *table,
@@ -56,7 +54,7 @@ static enum status refresh_table(struct refresh *r, const char *table,
     if (r->allowed) {
         const struct db_sql sql = db_sql_make(r->analyze, DB_HOST);
 
-        status = db_execute(r->app->db, &sql, NULL, 0, NULL, diag);
+        status = db_execute(r->app->db, DB_BIND(&sql), NULL, diag);
         if (status == STATUS_OK)
             status = read_samples(r, table, of_messages, diag);
     }

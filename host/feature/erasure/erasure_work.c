@@ -300,8 +300,9 @@ enum status erasure_work_names(struct erasure_work *work,
 {
     *names = (struct erasure_names){.count = 0};
     return db_rows_each(work->app->db,
-                        catalog_sql(work->app->catalog, statement),
-                        (struct db_value[]){db_string(param)}, param != NULL,
+                        DB_BIND_N(statement,
+                                  (struct db_value[]){db_string(param)},
+                                  param != NULL),
                         take_name, &(struct listing){work, names}, diag);
 }
 
@@ -331,7 +332,6 @@ static struct shadow shadow_of(const struct erasure_work *work,
                                const struct declaration *d)
 {
     return (struct shadow){.db = work->app->db,
-                           .catalog = work->app->catalog,
                            .names = &work->app->settings->names,
                            .projection = d->name};
 }

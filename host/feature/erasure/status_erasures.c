@@ -15,9 +15,8 @@ static enum status note_open(void *self, const struct status_reading *reading,
     (void)self;
     if (!optional_tables_can_read(app, TABLE_ERASURES))
         return STATUS_OK;
-    status = db_query_int64(app->db,
-                            catalog_sql(app->catalog, SQL_ERASURE_OPEN_COUNT),
-                            NULL, 0, &count, &found, diag);
+    status = db_query_int64(app->db, SQL(ERASURE_OPEN_COUNT), &count, &found,
+                            diag);
     if (status == STATUS_OK && count > 0)
         status_word_say(reading->report, false,
                         "%lld %s open, so personal data may remain; run "

@@ -89,8 +89,8 @@ static enum status first_deadline(const struct host_inbox *inbox,
     for (size_t i = 0; i < inbox->host->nconsumers; i++)
         if (depends(inbox, consumer_at(inbox, i)))
             types[count++] = text_of(consumer_at(inbox, i)->name.name);
-    status = deadline_firsts(inbox->host->app->db, inbox->host->app->catalog,
-                             types, count, take_first, first, diag);
+    status = deadline_firsts(inbox->host->app->db, types, count, take_first,
+                             first, diag);
     arena_free(&arena);
     return status;
 }

@@ -381,13 +381,12 @@ enum status inbox_expire(const struct inbox_env *env, int64_t keep_us,
 {
     int64_t now_us = 0, deleted = 0;
     enum status status = deadline_clock(env->db, env->clock, &now_us, diag);
-    const struct db_value params[] = {db_timestamp(now_us - keep_us),
-                                      db_integer(limit)};
 
     if (status == STATUS_OK)
         status = db_execute(env->db,
-                            catalog_sql(env->catalog, SQL_INBOX_EXPIRE), params,
-                            2, &deleted, diag);
+                            SQL(INBOX_EXPIRE, db_timestamp(now_us - keep_us),
+                                db_integer(limit)),
+                            &deleted, diag);
     *more = deleted >= limit;
     return status;
 }

@@ -28,7 +28,6 @@ struct inbox_code {
 /** Shared by all inboxes. Everything is borrowed. */
 struct inbox_env {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     struct event_store *store;
     struct capture *capture;

@@ -98,9 +98,8 @@ static enum status keep(const struct inbox_env *env,
         db_timestamp(now_us),
     };
     struct db_table *table = arena_alloc(batch->arena, sizeof(*table));
-    enum status status = db_queue(
-        env->db, catalog_sql(env->catalog, SQL_INBOX_LETTER_WRITE), params, 6,
-        DB_ANY_ROWS, -1, diag);
+    enum status status = db_write(
+        env->db, DB_BIND_ALL(SQL_INBOX_LETTER_WRITE, params), diag);
 
     if (status == STATUS_OK && *env->keeps_traces)
         status = failure_trace_write_rows(
@@ -119,14 +118,12 @@ enum status inbox_letter_delete(const struct inbox_env *env, struct uuid id,
                                 struct diag *diag)
 {
     const struct db_value param = db_uuid(id);
-    enum status status = db_queue(
-        env->db, catalog_sql(env->catalog, SQL_INBOX_LETTER_DELETE), &param, 1,
-        DB_ANY_ROWS, -1, diag);
+    enum status status = db_write(env->db, SQL(INBOX_LETTER_DELETE, param),
+                                  diag);
 
     if (status != STATUS_OK)
         return status;
-    return db_queue(env->db, catalog_sql(env->catalog, SQL_INBOX_PARTS_DELETE),
-                    &param, 1, DB_ANY_ROWS, -1, diag);
+    return db_write(env->db, SQL(INBOX_PARTS_DELETE, param), diag);
 }
 
 enum status inbox_letter_write(const struct inbox_env *env,
@@ -184,9 +181,8 @@ enum status inbox_letter_list(const struct inbox_env *env,
 
     *out = (struct inbox_letters){.count = 0};
     search_bind(&filter->search, params + 2);
-    status = db_rows_each(env->db,
-                          catalog_sql(env->catalog, SQL_INBOX_LETTER_LIST),
-                          params, 7, on_letter, &listing, diag);
+    status = db_rows_each(env->db, DB_BIND_N(SQL_INBOX_LETTER_LIST, params, 7),
+                          on_letter, &listing, diag);
     out->more = out->count > filter->limit;
     if (out->more)
         out->count--;
@@ -203,8 +199,8 @@ enum status inbox_letter_total(const struct inbox_env *env,
 
     search_bind(&filter->search, params + 2);
     return db_query_int64(env->db,
-                          catalog_sql(env->catalog, SQL_INBOX_LETTER_MATCHES),
-                          params, 5, total, &found, diag);
+                          DB_BIND_ALL(SQL_INBOX_LETTER_MATCHES, params), total,
+                          &found, diag);
 }
 
 struct joining {
@@ -251,9 +247,8 @@ enum status inbox_letter_read(const struct inbox_env *env,
     enum status status;
 
     *out = (struct wire_message){.header_count = 0};
-    status = db_rows_each(env->db,
-                          catalog_sql(env->catalog, SQL_INBOX_PARTS_READ),
-                          &param, 1, on_part, &joining, diag);
+    status = db_rows_each(env->db, SQL(INBOX_PARTS_READ, param), on_part,
+                          &joining, diag);
     out->headers = joining.headers;
     if (joining.body.data != NULL)
         out->body = arena_copy(arena, buffer_text(&joining.body));

@@ -32,10 +32,7 @@ enum status inbox_progress_write(const struct inbox_env *env, const char *inbox,
 
     if (status == STATUS_OK)
         status = db_queue_bulk(env->db, DB_UPSERT, &table, row, 1, -1, diag);
-    if (status == STATUS_OK)
-        return db_commit(env->db, NULL, diag);
-    db_rollback(env->db);
-    return status;
+    return db_end(env->db, status, diag);
 }
 
 static enum status take_times(void *arg, struct db_rows *row, struct diag *diag)
@@ -54,9 +51,8 @@ enum status inbox_progress_read(const struct inbox_env *env, const char *inbox,
 {
     char name[ROW_NAME_SIZE];
     const char *row = row_name(inbox, name);
-    const struct db_value params[] = {db_string(inbox), db_string(row)};
 
-    return db_rows_each(env->db,
-                        catalog_sql(env->catalog, SQL_INBOX_STATE_TIMES),
-                        params, 2, take_times, progress, diag);
+    return db_rows_each(
+        env->db, SQL(INBOX_STATE_TIMES, db_string(inbox), db_string(row)),
+        take_times, progress, diag);
 }

@@ -43,9 +43,8 @@ static enum status find_former(struct application *app, struct search *s,
 
     if (s->inbox->secret == NULL &&
         optional_tables_can_read(app, TABLE_INBOX_MARKS))
-        status = db_rows_each(
-            app->db, catalog_sql(app->catalog, SQL_INBOX_MARKS_READERS), NULL,
-            0, take_reader, s, diag);
+        status = db_rows_each(app->db, SQL(INBOX_MARKS_READERS), take_reader, s,
+                              diag);
     if (status == STATUS_OK && s->former != NULL && !s->has_read)
         status = inbox_source_read(&env, s->inbox->stored_as, &source, diag);
     s->held = source.paused_at != 0;

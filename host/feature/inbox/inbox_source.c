@@ -62,11 +62,8 @@ static enum status on_source(void *arg, struct db_rows *row, struct diag *diag)
 static enum status read_row(const struct inbox_env *env, const char *inbox,
                             struct inbox_source *out, struct diag *diag)
 {
-    const struct db_value param = db_string(inbox);
-
-    return db_rows_each(env->db,
-                        catalog_sql(env->catalog, SQL_INBOX_SOURCE_READ),
-                        &param, 1, on_source, out, diag);
+    return db_rows_each(env->db, SQL(INBOX_SOURCE_READ, db_string(inbox)),
+                        on_source, out, diag);
 }
 
 enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
@@ -106,15 +103,6 @@ enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
     return status;
 }
 
-static enum status finish(const struct inbox_env *env, enum status status,
-                          struct diag *diag)
-{
-    if (status == STATUS_OK)
-        return db_commit(env->db, NULL, diag);
-    db_rollback(env->db);
-    return status;
-}
-
 static enum status write_row(const struct inbox_env *env,
                              const struct db_column *columns,
                              const struct db_value *row, size_t count,
@@ -126,7 +114,7 @@ static enum status write_row(const struct inbox_env *env,
 
     if (status == STATUS_OK)
         status = db_queue_bulk(env->db, DB_UPSERT, &table, row, 1, -1, diag);
-    return finish(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 enum status inbox_source_pause(const struct inbox_env *env, const char *inbox,
@@ -237,8 +225,8 @@ enum status inbox_source_check_group(const struct inbox_env *env,
 
     if (status == STATUS_OK && usable && has_group(inbox))
         status = db_rows_each(env->db,
-                              catalog_sql(env->catalog, SQL_INBOX_MARKS_RIVAL),
-                              params, 2, on_rival, NULL, diag);
+                              DB_BIND_ALL(SQL_INBOX_MARKS_RIVAL, params),
+                              on_rival, NULL, diag);
     arena_free(&arena);
     return status;
 }
@@ -277,11 +265,10 @@ enum status inbox_source_read_cursors(const struct inbox_env *env,
                                       struct connector_cursor **cursors,
                                       size_t *count, struct diag *diag)
 {
-    const struct db_value param = db_string(inbox->stored_as);
     struct reading reading = {.from = inbox->from, .arena = arena};
     enum status status = db_rows_each(
-        env->db, catalog_sql(env->catalog, SQL_INBOX_MARKS_READ), &param, 1,
-        on_cursor, &reading, diag);
+        env->db, SQL(INBOX_MARKS_READ, db_string(inbox->stored_as)), on_cursor,
+        &reading, diag);
 
     *cursors = reading.cursors;
     *count = reading.count;
@@ -332,5 +319,5 @@ enum status inbox_source_store_cursors(const struct inbox_env *env,
 
     if (status == STATUS_OK)
         status = inbox_source_queue_cursors(env, batch, diag);
-    return finish(env, status, diag);
+    return db_end(env->db, status, diag);
 }

@@ -44,10 +44,7 @@ enum status inbox_state_report(const struct inbox_env *env, const char *inbox,
 
     if (status == STATUS_OK)
         status = db_queue_bulk(env->db, DB_UPSERT, &table, row, 1, -1, diag);
-    if (status == STATUS_OK)
-        return db_commit(env->db, NULL, diag);
-    db_rollback(env->db);
-    return status;
+    return db_end(env->db, status, diag);
 }
 
 struct reading {
@@ -87,14 +84,12 @@ enum status inbox_state_read(const struct inbox_env *env, struct arena *arena,
 {
     const struct db_value param = db_string(state->stored_as);
     struct reading reading = {arena, state};
-    enum status status = db_rows_each(
-        env->db, catalog_sql(env->catalog, SQL_INBOX_STATE_READ), &param, 1,
-        on_state, &reading, diag);
+    enum status status = db_rows_each(env->db, SQL(INBOX_STATE_READ, param),
+                                      on_state, &reading, diag);
 
     if (status == STATUS_OK && state->dead_letters > 0)
-        status = db_rows_each(env->db,
-                              catalog_sql(env->catalog, SQL_INBOX_GAPS_READ),
-                              &param, 1, on_gaps, &reading, diag);
+        status = db_rows_each(env->db, SQL(INBOX_GAPS_READ, param), on_gaps,
+                              &reading, diag);
     if (status == STATUS_OK)
         status = inbox_source_read(env, state->stored_as, &state->source, diag);
     return status;

@@ -24,7 +24,6 @@ struct inbox_env inboxes_env(struct application *app)
 {
     return (struct inbox_env){
         .db = app->db,
-        .catalog = app->catalog,
         .names = &app->settings->names,
         .store = app->store,
         .capture = app->capture,

@@ -319,10 +319,7 @@ static enum status delete_once(void *arg, struct diag *diag)
 
     for (size_t i = 0; status == STATUS_OK && i < page->count; i++)
         status = inbox_letter_delete(&w->env, page->items[i].id, diag);
-    if (status == STATUS_OK)
-        return db_commit(w->env.db, NULL, diag);
-    db_rollback(w->env.db);
-    return status;
+    return db_end(w->env.db, status, diag);
 }
 
 static enum status delete_page(struct walk *w, struct diag *diag)

@@ -44,9 +44,8 @@ static enum status report_undeclared(const struct inbox_env *env,
         return status;
     status = db_savepoint(env->db, diag);
     if (status == STATUS_OK)
-        status = db_rows_each(
-            env->db, catalog_sql(env->catalog, SQL_INBOX_LETTER_COUNTS), NULL,
-            0, on_count, counting, diag);
+        status = db_rows_each(env->db, SQL(INBOX_LETTER_COUNTS), on_count,
+                              counting, diag);
     /* An application without inboxes needs no privilege on the table. */
     if (status == STATUS_PERMANENT)
         return db_rollback_to(env->db, diag);

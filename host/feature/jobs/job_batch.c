@@ -430,6 +430,6 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
     step.unread = &p;
     status = p.count > 0 ? run(&p, diag) : STATUS_OK;
     return db_in_transaction(batch->env->db)
-               ? job_store_end(batch->env, status, diag)
+               ? db_end(batch->env->db, status, diag)
                : status;
 }

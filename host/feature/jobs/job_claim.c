@@ -63,7 +63,7 @@ enum status job_claim_supersede(const struct typed_env *env,
     for (size_t i = 0; status == STATUS_OK && i < rule->nformer; i++)
         status = job_store_set_rate(env, rule->former[i].data,
                                     until + JOB_SUPERSEDED_US, diag);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 /* Takes over the jobs under the listener's former names. The limits must also
@@ -243,7 +243,7 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
         status = job_store_set_rate(env, d->name, claim->rate_at, diag);
     if (status == STATUS_OK && claim->chains && only_starts(&claim->changed))
         return db_chain(env->db, diag);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 /* Decides what becomes of a failing job. Returns false if it must wait for the
@@ -298,7 +298,7 @@ enum status job_claim_failing(const struct typed_env *env,
     if (status == STATUS_OK)
         status = job_claim_write(env, claim->listener, JOB_UPDATE,
                                  &claim->changed, diag);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 static void requeue(const struct declaration *listener, struct job *job,
@@ -335,5 +335,5 @@ enum status job_claim_requeue(const struct typed_env *env,
         requeue(listener, &changed->items[i], now);
     if (status == STATUS_OK)
         status = job_claim_write(env, listener, JOB_UPDATE, changed, diag);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }

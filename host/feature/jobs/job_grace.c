@@ -67,7 +67,7 @@ static enum status probe(const struct typed_env *env,
                                 &expired, diag);
     if (status == STATUS_OK)
         status = job_store_write(env, JOB_UPDATE, &expired, diag);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 enum status job_grace_horizon(struct job_grace *grace,

@@ -255,7 +255,7 @@ static enum status settle(struct job_lane *lane, struct job_progress *progress,
     if (status == STATUS_OK)
         status = job_throttle_save(&lane->throttle, &lane->env,
                                    lane->declaration->name, diag);
-    status = job_store_end(&lane->env, status, diag);
+    status = db_end(lane->env.db, status, diag);
     if (status != STATUS_OK)
         return status;
     lane->throttle.unsaved = false;
@@ -310,8 +310,8 @@ static bool drop_lost(struct job_lane *lane)
     for (size_t i = 0; i < lane->count; i++)
         job_add(&own, &lane->tasks[i].job, &lane->arena);
     ids = job_ids(&own, &lane->arena);
-    if (job_store_read(&lane->env, SQL_JOB_BY_IDS, &ids, 1, &stored,
-                       &ignored) != STATUS_OK)
+    if (job_store_read(&lane->env, SQL(JOB_BY_IDS, ids), &stored, &ignored) !=
+        STATUS_OK)
         return false;
     for (size_t i = 0; i < stored.count; i++)
         map_put(&places, uuid_bytes(&stored.items[i].id), (int64_t)i, &added);

@@ -49,9 +49,8 @@ enum status job_lookup_row_id(const struct typed_env *env, const char **id,
         const struct db_value params[] = {db_uuid(l.last), db_integer(limit)};
 
         l.rows = 0;
-        status = db_rows_each(env->db,
-                              catalog_sql(env->catalog, SQL_JOB_ID_PAGE),
-                              params, 2, take_ids, &l, diag);
+        status = db_rows_each(env->db, DB_BIND_ALL(SQL_JOB_ID_PAGE, params),
+                              take_ids, &l, diag);
     }
     if (l.found != NULL)
         *id = l.found;

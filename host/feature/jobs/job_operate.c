@@ -28,8 +28,8 @@ static enum status end(const struct typed_env *env, struct job_operation *op,
         db_rollback(env->db);
     } else {
         if (status == STATUS_OK && env->notify)
-            status = notify_send(env->db, env->catalog, diag);
-        status = job_store_end(env, status, diag);
+            status = notify_send(env->db, diag);
+        status = db_end(env->db, status, diag);
     }
     if (status == STATUS_OK)
         op->changed += (int64_t)count;
@@ -260,11 +260,11 @@ static const struct job *job_of(const struct jobs *jobs,
 static enum status plan_jobs(struct replay *r, const struct stream *s,
                              struct diag *diag)
 {
-    const struct db_value ids = db_texts(s->page.ids, s->page.count);
     struct jobs known = {.count = 0};
     struct map own = MAP_EMPTY, strangers = MAP_EMPTY;
-    enum status status = job_store_read(&r->env, SQL_JOB_BY_EVENTS, &ids, 1,
-                                        &known, diag);
+    enum status status = job_store_read(
+        &r->env, SQL(JOB_BY_EVENTS, db_texts(s->page.ids, s->page.count)),
+        &known, diag);
     bool added;
 
     for (size_t i = 0; i < known.count; i++) {

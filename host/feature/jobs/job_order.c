@@ -58,25 +58,22 @@ enum status job_order_queue(struct job_order *order, int64_t limit,
     if (!order->queued)
         return STATUS_OK;
     if (order->listener->delivery.ordered)
-        return db_queue_query(env->db,
-                              catalog_sql(env->catalog, SQL_JOB_HELD_FIRST),
-                              params, 2, take_verdict, order, -1, diag);
-    return db_queue_query(env->db,
-                          catalog_sql(env->catalog, SQL_JOB_RUNNING_KEYS),
-                          params, 1, take_key, order, -1, diag);
+        return db_queue_query(env->db, DB_BIND_ALL(SQL_JOB_HELD_FIRST, params),
+                              take_verdict, order, -1, diag);
+    return db_queue_query(env->db, SQL(JOB_RUNNING_KEYS, params[0]), take_key,
+                          order, -1, diag);
 }
 
 static enum status hold_excess(struct job_order *order, struct jobs *jobs,
                                struct diag *diag)
 {
     const struct typed_env *env = order->env;
-    const struct db_value name = db_string(order->listener->name);
     enum status status = STATUS_OK;
 
     if (!order->queued)
-        status = db_rows_each(env->db,
-                              catalog_sql(env->catalog, SQL_JOB_RUNNING_KEYS),
-                              &name, 1, take_key, order, diag);
+        status = db_rows_each(
+            env->db, SQL(JOB_RUNNING_KEYS, db_string(order->listener->name)),
+            take_key, order, diag);
     for (struct job *job = jobs->items; job < jobs->items + jobs->count; job++)
         if (job->key != NULL && count_key(order, text_of(job->key)) >
                                     order->listener->delivery.key_concurrency)
@@ -98,8 +95,8 @@ static enum status hold_later(struct job_order *order, struct jobs *jobs,
             job_add(&unknown, job, env->arena);
     ids = job_ids(&unknown, env->arena);
     if (unknown.count > 0)
-        status = db_rows_each(env->db, catalog_sql(env->catalog, SQL_JOB_HELD),
-                              &ids, 1, take_held, order, diag);
+        status = db_rows_each(env->db, SQL(JOB_HELD, ids), take_held, order,
+                              diag);
     for (struct job *job = jobs->items; job < jobs->items + jobs->count; job++)
         if (map_get(&order->known, uuid_bytes(&job->id)) > 0)
             job_set(job, JOB_HELD, 0);

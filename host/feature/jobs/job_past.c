@@ -15,8 +15,7 @@ static struct state_table host_state(const struct typed_env *env)
 {
     const bool usable = env->routes != NULL && env->routes->usable;
 
-    return (struct state_table){env->db, env->catalog, env->names, usable,
-                                usable};
+    return (struct state_table){env->db, env->names, usable, usable};
 }
 
 bool job_past_has_name(const struct job_past *past, const char *name)
@@ -64,8 +63,7 @@ enum status job_past_read(const struct typed_env *env, const char *listener,
     struct state_table state;
     struct state_row *renames = NULL;
     size_t count = 0;
-    enum status status = state_table_open(&state, env->db, env->catalog,
-                                          env->names, diag);
+    enum status status = state_table_open(&state, env->db, env->names, diag);
 
     *past = (struct job_past){.count = 0};
     add_name(env, own, own != NULL ? own->name : listener, past);

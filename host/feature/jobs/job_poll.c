@@ -26,20 +26,19 @@ static enum status read_mark(struct job_poll *poll, int64_t tag,
                              struct diag *diag)
 {
     struct db *db = poll->env.db;
-    const struct db_sql *sql = catalog_sql(poll->env.catalog, SQL_MARK_READ);
     const struct db_value params[] = {db_string(TOPIC_EVENT_STORE), db_null()};
     const bool behind = (db_abilities(db) & DB_CAN_SEQUENCE) != 0;
 
     if (poll->mark == NULL)
         return STATUS_OK;
     if (!db_in_transaction(db))
-        return behind
-                   ? db_rows_each(db, sql, params, 2, compare_mark, poll, diag)
-                   : STATUS_OK;
+        return behind ? db_rows_each(db, DB_BIND_ALL(SQL_MARK_READ, params),
+                                     compare_mark, poll, diag)
+                      : STATUS_OK;
     if (!behind)
-        return db_queue_query(db, sql, params, 2, compare_mark, poll, tag,
-                              diag);
-    db_announce(db, sql, params, 2);
+        return db_queue_query(db, DB_BIND_ALL(SQL_MARK_READ, params),
+                              compare_mark, poll, tag, diag);
+    db_announce(db, DB_BIND_ALL(SQL_MARK_READ, params));
     return STATUS_OK;
 }
 

@@ -204,7 +204,7 @@ static enum status bury(struct page *p, struct diag *diag)
     status = db_begin(p->env.db, diag);
     if (status == STATUS_OK)
         status = request_store_write(&p->env, DB_UPDATE, &p->refused, diag);
-    return job_store_end(&p->env, status, diag);
+    return db_end(p->env.db, status, diag);
 }
 
 static void log_refused(const struct page *p)
@@ -286,7 +286,7 @@ static enum status claim(struct page *p, struct diag *diag)
 
     if (status == STATUS_OK)
         status = write_claim(p, now, diag);
-    status = job_store_end(&p->env, status, diag);
+    status = db_end(p->env.db, status, diag);
     p->claimed = status == STATUS_OK;
     return p->claimed ? db_begin(p->env.db, diag) : status;
 }
@@ -298,7 +298,7 @@ static void release(struct page *p)
 
     if (status == STATUS_OK)
         status = write_claim(p, 0, &ignored);
-    (void)!job_store_end(&p->env, status, &ignored);
+    (void)!db_end(p->env.db, status, &ignored);
 }
 
 static enum status take_page(struct page *p, struct job_requests *state,
@@ -312,7 +312,7 @@ static enum status take_page(struct page *p, struct job_requests *state,
         status = claim(p, diag);
     if (status == STATUS_OK)
         status = emit_page(p, diag);
-    status = job_store_end(&p->env, status, diag);
+    status = db_end(p->env.db, status, diag);
     if (status != STATUS_OK && status != STATUS_LOST && p->claimed)
         release(p);
     if (status != STATUS_OK && !backoff_helps(status) &&

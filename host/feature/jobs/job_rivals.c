@@ -126,7 +126,7 @@ enum status job_rivals_reclaim(struct job_rivals *r, struct diag *diag)
     if (r->count == 0)
         return STATUS_OK;
     ids = job_ids(&exposed, env->arena);
-    status = job_store_read(env, SQL_JOB_BY_IDS, &ids, 1, &kept, diag);
+    status = job_store_read(env, SQL(JOB_BY_IDS, ids), &kept, diag);
     for (size_t i = 0; status == STATUS_OK && i < kept.count; i++) {
         size_t at = 0;
 

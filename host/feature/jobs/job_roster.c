@@ -45,9 +45,9 @@ static enum status prune(const struct roster *r, const struct state_row *row,
     if (strcmp(row->key, r->version) == 0 ||
         strtoll(row->value, NULL, 10) >= since / DAY_US)
         return STATUS_OK;
-    status = db_query_int64(
-        r->state->db, catalog_sql(r->state->catalog, SQL_SCRIPT_VERSION_RUNS),
-        params, 2, &one, &runs, diag);
+    status = db_query_int64(r->state->db,
+                            DB_BIND_ALL(SQL_SCRIPT_VERSION_RUNS, params), &one,
+                            &runs, diag);
     if (status != STATUS_OK || runs)
         return status;
     return state_table_delete(r->state, KIND, row->name, row->key, diag);

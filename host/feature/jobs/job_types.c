@@ -98,7 +98,7 @@ static enum status accept_type(struct typed_review *review,
     status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = db_queue_bulk(env->db, DB_UPSERT, &table, row, 1, -1, diag);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 enum status job_types_inspect(struct plan *plan, struct diag *diag)
@@ -153,7 +153,7 @@ static enum status register_listeners(struct application *app,
         if (status == STATUS_OK && was_paused(&heads, &d->delivery))
             status = job_store_set_paused(&env, d->name, clock_now(env.clock),
                                           diag);
-        status = job_store_end(&env, status, diag);
+        status = db_end(env.db, status, diag);
     }
     arena_free(&arena);
     return status;

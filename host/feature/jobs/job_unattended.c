@@ -58,9 +58,8 @@ static enum status poll_jobs(void *arg, int64_t since, bool *unattended,
         bool found = false;
         int64_t one;
 
-        status = db_query_int64(c->env->db,
-                                catalog_sql(c->env->catalog, signs[i]), params,
-                                2, &one, &found, diag);
+        status = db_query_int64(c->env->db, DB_BIND_ALL(signs[i], params), &one,
+                                &found, diag);
         *unattended = !found;
     }
     return status;

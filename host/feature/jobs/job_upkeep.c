@@ -33,7 +33,7 @@ static enum status change(const struct typed_env *env,
     if (status == STATUS_OK)
         status = job_store_change(env, statement, listener, argument.data,
                                   diag);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 /* Releases held jobs that no longer need to wait. A job normally releases its
@@ -65,7 +65,7 @@ static enum status review_held(const struct typed_env *env,
     status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = job_store_write(env, JOB_UPDATE_IF_SAME, &released, diag);
-    status = job_store_end(env, status, diag);
+    status = db_end(env->db, status, diag);
     return status == STATUS_CONFLICT ? STATUS_OK : status;
 }
 
@@ -108,7 +108,7 @@ enum status job_upkeep_expire_jobs(const struct typed_env *env,
     if (status == STATUS_OK && jobs.count > 0)
         status = job_past_record_expiry(env, listener, until, diag);
     *more |= jobs.count == SIZE(TYPED_PAGE_ROWS);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 /* Leaves in page->ids the events that no job needs. */
@@ -118,7 +118,7 @@ static enum status drop_needed(const struct typed_env *env,
     const struct db_value ids = db_texts(page->ids, page->count);
     struct jobs jobs = {.count = 0};
     struct map needed = MAP_EMPTY;
-    enum status status = job_store_read(env, SQL_JOB_BY_EVENTS, &ids, 1, &jobs,
+    enum status status = job_store_read(env, SQL(JOB_BY_EVENTS, ids), &jobs,
                                         diag);
     bool added;
 
@@ -152,5 +152,5 @@ enum status job_upkeep_expire_events(const struct typed_env *env,
         status = typed_store_delete(env, type, cursor->ids, cursor->count,
                                     diag);
     *more |= full && cursor->count > 0;
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }

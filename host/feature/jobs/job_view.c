@@ -159,12 +159,13 @@ enum status job_view_each(const struct typed_env *env,
         (filter->id != NULL || filter->event != NULL)) {
         const struct text id = text_of(filter->id != NULL ? by_row.id
                                                           : filter->event);
-        const struct db_value ids = db_texts(&id, 1);
         struct jobs jobs = {.count = 0};
 
         status = job_store_read(
-            env, filter->id != NULL ? SQL_JOB_BY_IDS : SQL_JOB_BY_EVENTS, &ids,
-            1, &jobs, diag);
+            env,
+            DB_BIND(filter->id != NULL ? SQL_JOB_BY_IDS : SQL_JOB_BY_EVENTS,
+                    db_texts(&id, 1)),
+            &jobs, diag);
         return status == STATUS_OK ? offer(&w, &jobs, diag) : status;
     }
     w.env.arena = &arena;
@@ -269,21 +270,20 @@ static enum status read_range(const struct walk *w, const struct job *range,
     enum status status;
 
     search_bind(&w->filter->search, params + 4);
-    status = db_rows_each(
-        env->db,
-        catalog_sql(env->catalog, range->status == JOB_SCHEDULED
-                                      ? SQL_JOB_LIST_SCHEDULED
-                                      : SQL_JOB_LIST),
-        params, 10, take_id, &ids, diag);
+    status = db_rows_each(env->db,
+                          DB_BIND_N(range->status == JOB_SCHEDULED
+                                        ? SQL_JOB_LIST_SCHEDULED
+                                        : SQL_JOB_LIST,
+                                    params, 10),
+                          take_id, &ids, diag);
     if (status == STATUS_OK && page->counts)
-        status = db_query_int64(env->db,
-                                catalog_sql(env->catalog, SQL_JOB_MATCHES),
-                                params, 7, &total, &found, diag);
+        status = db_query_int64(env->db, DB_BIND_N(SQL_JOB_MATCHES, params, 7),
+                                &total, &found, diag);
     page->total += total;
     if (status != STATUS_OK || ids.count == 0)
         return status;
     list = db_texts(ids.items, ids.count);
-    return job_store_read(env, SQL_JOB_BY_IDS, &list, 1, &page->jobs, diag);
+    return job_store_read(env, SQL(JOB_BY_IDS, list), &page->jobs, diag);
 }
 
 static enum status read_ranges(const struct walk *w, struct job_page *page,

@@ -33,7 +33,7 @@ static enum status deploy_routes(void *arg, struct diag *diag)
         status = job_routes_deploy(env, diag);
     if (status == STATUS_OK)
         status = job_past_record_renames(env, diag);
-    return job_store_end(env, status, diag);
+    return db_end(env->db, status, diag);
 }
 
 /* Makes the scripts the owner of their typed events and schedules. */

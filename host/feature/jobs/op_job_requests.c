@@ -179,7 +179,7 @@ static enum status change_page(void *arg, struct diag *diag)
     status = db_begin(w->env.db, diag);
     if (status == STATUS_OK)
         status = request_store_write(&w->env, w->change, &chosen, diag);
-    return job_store_end(&w->env, status, diag);
+    return db_end(w->env.db, status, diag);
 }
 
 static enum status change(struct op_call *call, enum db_bulk how,

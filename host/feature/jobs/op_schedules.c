@@ -125,7 +125,7 @@ static enum status edit_once(void *arg, struct diag *diag)
         status = schedule_store_write(
             &env, edit->action == DELETE ? DB_DELETE : DB_UPDATE, row, diag);
     }
-    return job_store_end(&env, status, diag);
+    return db_end(env.db, status, diag);
 }
 
 static enum status run_edit(struct op_call *call, enum action action,

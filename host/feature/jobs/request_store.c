@@ -49,9 +49,8 @@ enum status request_store_queue_first(const struct typed_env *env,
     const struct db_value param = served_types(env);
 
     *first = (struct request){.arrival = 0};
-    return db_queue_query(env->db,
-                          catalog_sql(env->catalog, SQL_JOB_REQUEST_FIRST),
-                          &param, 1, take_first, first, tag, diag);
+    return db_queue_query(env->db, SQL(JOB_REQUEST_FIRST, param), take_first,
+                          first, tag, diag);
 }
 
 enum status request_store_first(const struct typed_env *env,
@@ -60,23 +59,21 @@ enum status request_store_first(const struct typed_env *env,
     const struct db_value param = served_types(env);
 
     *first = (struct request){.arrival = 0};
-    return db_rows_each(env->db,
-                        catalog_sql(env->catalog, SQL_JOB_REQUEST_FIRST),
-                        &param, 1, take_first, first, diag);
+    return db_rows_each(env->db, SQL(JOB_REQUEST_FIRST, param), take_first,
+                        first, diag);
 }
 
 enum status request_store_lock(const struct typed_env *env,
                                const struct request *request, bool *locked,
                                struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_integer(request->arrival),
-        db_string(request_store_statuses[request->status])};
     int64_t arrival;
 
-    return db_query_int64(env->db,
-                          catalog_sql(env->catalog, SQL_JOB_REQUEST_LOCK),
-                          params, 2, &arrival, locked, diag);
+    return db_query_int64(
+        env->db,
+        SQL(JOB_REQUEST_LOCK, db_integer(request->arrival),
+            db_string(request_store_statuses[request->status])),
+        &arrival, locked, diag);
 }
 
 struct reading {
@@ -128,12 +125,13 @@ enum status request_store_page(const struct typed_env *env,
     const struct db_value params[] = {
         db_string(request_store_statuses[first->status]),
         db_integer(first->arrival), db_integer(limit)};
-    struct db_sql sql = *catalog_sql(env->catalog, SQL_JOB_REQUEST_PAGE);
+    struct db_sql sql = *db_sql_of(env->db, SQL_JOB_REQUEST_PAGE);
     struct reading reading = {env->arena, page, 0};
 
     sql.large = true;
     *page = (struct requests){.count = 0};
-    return db_rows_each(env->db, &sql, params, 3, take_request, &reading, diag);
+    return db_rows_each(env->db, DB_BIND_ALL(&sql, params), take_request,
+                        &reading, diag);
 }
 
 static struct db_value or_empty(const char *string)
@@ -152,9 +150,8 @@ enum status request_store_list(const struct typed_env *env,
     struct reading reading = {env->arena, page, 0};
 
     *page = (struct requests){.count = 0};
-    return db_rows_each(env->db,
-                        catalog_sql(env->catalog, SQL_JOB_REQUEST_LIST), params,
-                        5, take_request, &reading, diag);
+    return db_rows_each(env->db, DB_BIND_ALL(SQL_JOB_REQUEST_LIST, params),
+                        take_request, &reading, diag);
 }
 
 static enum status take_count(void *arg, struct db_rows *row, struct diag *diag)
@@ -174,9 +171,8 @@ enum status request_store_counts(const struct typed_env *env,
                                  struct diag *diag)
 {
     *counts = (struct request_counts){.oldest_at = 0};
-    return db_rows_each(env->db,
-                        catalog_sql(env->catalog, SQL_JOB_REQUEST_COUNTS), NULL,
-                        0, take_count, counts, diag);
+    return db_rows_each(env->db, SQL(JOB_REQUEST_COUNTS), take_count, counts,
+                        diag);
 }
 
 enum status request_store_write(const struct typed_env *env, enum db_bulk how,

@@ -53,9 +53,8 @@ enum status schedule_store_list(const struct typed_env *env,
                                 struct schedule_rows *rows, struct diag *diag)
 {
     struct reading reading = {.arena = env->arena};
-    enum status status = db_rows_each(
-        env->db, catalog_sql(env->catalog, SQL_SCHEDULE_LIST), NULL, 0,
-        take_row, &reading, diag);
+    enum status status = db_rows_each(env->db, SQL(SCHEDULE_LIST), take_row,
+                                      &reading, diag);
 
     *rows = reading.rows;
     return status;
@@ -78,16 +77,15 @@ enum status schedule_store_lock(const struct typed_env *env, const char *name,
                                 bool waits, struct schedule_row **row,
                                 struct diag *diag)
 {
-    const struct db_value param = db_string(name);
     struct reading reading = {.arena = env->arena};
     enum status status = db_begin(env->db, diag);
 
     if (status == STATUS_OK)
         status = db_rows_each(
             env->db,
-            catalog_sql(env->catalog,
-                        waits ? SQL_SCHEDULE_LOCK : SQL_SCHEDULE_TAKE),
-            &param, 1, take_row, &reading, diag);
+            DB_BIND(waits ? SQL_SCHEDULE_LOCK : SQL_SCHEDULE_TAKE,
+                    db_string(name)),
+            take_row, &reading, diag);
     *row = status == STATUS_OK ? reading.rows.items : NULL;
     return status;
 }

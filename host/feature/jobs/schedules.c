@@ -77,7 +77,7 @@ static enum status end(struct change *c, enum db_bulk how, enum status status,
     }
     if (status == STATUS_OK && c->row != NULL)
         status = schedule_store_write(&c->env, how, c->row, diag);
-    status = job_store_end(&c->env, status, diag);
+    status = db_end(c->env.db, status, diag);
     arena_free(&c->arena);
     return how == DB_INSERT && status == STATUS_UNIQUE
                ? diag->status = STATUS_CONFLICT
@@ -372,7 +372,7 @@ static enum status overlaps(struct change *c, bool *unfinished,
         id = schedule_event_make(&named, c->row->last_at, false, &c->arena).id;
         ids[i] = typed_store_id(&c->arena, &id);
     }
-    status = job_store_read(&c->env, SQL_JOB_BY_EVENTS, &list, 1, &jobs, diag);
+    status = job_store_read(&c->env, SQL(JOB_BY_EVENTS, list), &jobs, diag);
     for (size_t i = 0; i < jobs.count; i++)
         *unfinished |= jobs.items[i].status != JOB_DONE &&
                        jobs.items[i].status != JOB_FAILED;

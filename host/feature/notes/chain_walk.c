@@ -15,7 +15,6 @@ static enum status read_typed(const struct typed_env *env,
 {
     struct typed_event event = {.type = type, .message.id = *id};
     const struct text text = typed_store_id(env->arena, id);
-    const struct db_value ids = db_texts(&text, 1);
     struct jobs jobs = {.count = 0};
     enum status status = typed_store_load(env, &event, 1, diag);
 
@@ -23,7 +22,8 @@ static enum status read_typed(const struct typed_env *env,
         return status;
     *metadata = event.message.metadata;
     if (typed_has_listener(env->types, type, DELIVERY_DEFERRED))
-        status = job_store_read(env, SQL_JOB_BY_EVENTS, &ids, 1, &jobs, diag);
+        status = job_store_read(env, SQL(JOB_BY_EVENTS, db_texts(&text, 1)),
+                                &jobs, diag);
     for (size_t i = 0; i < jobs.count; i++)
         if (jobs.items[i].created_at >
             event.rows->values[TYPED_STORED].as.integer)

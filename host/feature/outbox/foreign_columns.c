@@ -50,9 +50,8 @@ enum status foreign_columns_read(const struct outbox *outbox,
     *out = (struct foreign_columns){.declared = declared, .arena = arena};
     out->found = arena_alloc_zero(arena,
                                   declared->ncolumns * sizeof(*out->found));
-    return db_rows_each(outbox->db,
-                        catalog_sql(outbox->catalog, SQL_FOREIGN_COLUMNS),
-                        params, 2, take_column, out, diag);
+    return db_rows_each(outbox->db, DB_BIND_ALL(SQL_FOREIGN_COLUMNS, params),
+                        take_column, out, diag);
 }
 
 bool foreign_columns_table_missing(const struct outbox *outbox,
@@ -99,7 +98,7 @@ static enum status check_statuses(const struct foreign_columns *columns,
                   "FROM (SELECT %s AS s FROM %s AS t LIMIT %d) AS sampled",
                   column->content, columns->table, SAMPLE_ROWS);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
-    status = db_query_int64(db, &sql, NULL, 0, &known, &any, diag);
+    status = db_query_int64(db, DB_BIND(&sql), &known, &any, diag);
     buffer_free(&text);
     if (status == STATUS_OK &&
         ((any && known == 0) || column->is_number || column->is_boolean))

@@ -26,7 +26,7 @@ enum status foreign_rows_detect(struct foreign_rows *rows, struct diag *diag)
 {
     if (rows->id_type != DB_NULL)
         return STATUS_OK;
-    return db_rows_each(rows->db, &rows->table.any_id, NULL, 0, take_type, rows,
+    return db_rows_each(rows->db, DB_BIND(&rows->table.any_id), take_type, rows,
                         diag);
 }
 
@@ -71,8 +71,10 @@ enum status foreign_rows_read(const struct foreign_rows *rows,
     for (size_t i = 0; status == STATUS_OK && (i == 0 || i < count);
          i += SIZE(FOREIGN_TABLE_IDS)) {
         fill_ids(rows, ids + i, count - i, params + 2);
-        status = outbox_source_read(rows->db, &rows->table.read, params,
-                                    2 + SIZE(FOREIGN_TABLE_IDS), fn, arg, diag);
+        status = outbox_source_read(
+            rows->db,
+            DB_BIND_N(&rows->table.read, params, 2 + SIZE(FOREIGN_TABLE_IDS)),
+            fn, arg, diag);
     }
     return status;
 }
@@ -92,16 +94,19 @@ static enum status record_sent(const struct foreign_rows *rows,
 {
     int64_t changed = 0, unsent = 0;
     bool found;
-    enum status status = db_execute(rows->db, &rows->table.sent, params,
-                                    1 + SIZE(FOREIGN_TABLE_IDS), &changed,
-                                    diag);
+    enum status status = db_execute(
+        rows->db,
+        DB_BIND_N(&rows->table.sent, params, 1 + SIZE(FOREIGN_TABLE_IDS)),
+        &changed, diag);
 
     if (status != STATUS_OK)
         return status;
     if (changed > (int64_t)count)
         return diag_set(diag, STATUS_REFUSED, FOREIGN_ROWS_NOT_UNIQUE);
-    status = db_query_int64(rows->db, &rows->table.unsent, params + 1,
-                            SIZE(FOREIGN_TABLE_IDS), &unsent, &found, diag);
+    status = db_query_int64(
+        rows->db,
+        DB_BIND_N(&rows->table.unsent, params + 1, SIZE(FOREIGN_TABLE_IDS)),
+        &unsent, &found, diag);
     return status == STATUS_OK && unsent > 0 ? refuse_unchanged(diag) : status;
 }
 
@@ -125,10 +130,12 @@ enum status foreign_rows_update(const struct foreign_rows *rows,
                           : SIZE(FOREIGN_TABLE_IDS);
 
         fill_ids(rows, ids + i, part, params + 1);
-        status = sql == &table->sent ? record_sent(rows, params, part, diag)
-                                     : db_queue(rows->db, sql, params,
-                                                1 + SIZE(FOREIGN_TABLE_IDS),
-                                                DB_ANY_ROWS, -1, diag);
+        status = sql == &table->sent
+                     ? record_sent(rows, params, part, diag)
+                     : db_write(
+                           rows->db,
+                           DB_BIND_N(sql, params, 1 + SIZE(FOREIGN_TABLE_IDS)),
+                           diag);
     }
     return status;
 }
@@ -145,7 +152,7 @@ enum status foreign_rows_fail(const struct foreign_rows *rows,
     if (update->text.data == NULL)
         return STATUS_OK;
     params[3] = id_value(rows, failure->id);
-    status = db_execute(rows->db, update, params, 4, &changed, diag);
+    status = db_execute(rows->db, DB_BIND_N(update, params, 4), &changed, diag);
     /* If the row's status did not change to parked, the row would be released
      * again at once. */
     if (status == STATUS_OK && changed == 0 && failure->parked &&

@@ -49,21 +49,11 @@ static enum status scan(void *self, size_t limit, relay_candidate_fn fn,
 
     if (status != STATUS_OK || source->rows.id_type == DB_NULL)
         return status;
-    return outbox_source_scan(db, &source->rows.table.scan, params, 3, fn, arg,
-                              diag);
+    return outbox_source_scan(db, DB_BIND_ALL(&source->rows.table.scan, params),
+                              fn, arg, diag);
 }
 
 /* --- claims --------------------------------------------------------------- */
-
-static enum status queue(const struct source *source,
-                         enum sql_statement statement,
-                         const struct db_value *params, size_t nparams,
-                         struct diag *diag)
-{
-    return db_queue(source->outbox->db,
-                    catalog_sql(source->outbox->catalog, statement), params,
-                    nparams, DB_ANY_ROWS, -1, diag);
-}
 
 /* Creates (DB_UPSERT) or deletes rows of OUTBOX_CLAIMS. */
 static enum status write_claims(struct source *source, enum db_bulk what,
@@ -108,9 +98,8 @@ static enum status read_held(struct source *source,
                                       db_texts(ids, count)};
 
     *held = (struct ids){.arena = &source->arena};
-    return db_rows_each(outbox->db,
-                        catalog_sql(outbox->catalog, SQL_CLAIMS_HELD), params,
-                        3, take_id, held, diag);
+    return db_rows_each(outbox->db, DB_BIND_ALL(SQL_CLAIMS_HELD, params),
+                        take_id, held, diag);
 }
 
 static enum status take_claims(struct source *source,
@@ -127,8 +116,10 @@ static enum status take_claims(struct source *source,
         db_boolean(source->rows.table.shows_parked)};
     enum status status = write_claims(source, DB_UPSERT, ids, count, diag);
 
-    return status == STATUS_OK ? queue(source, SQL_CLAIMS_TAKE, params, 6, diag)
-                               : status;
+    return status == STATUS_OK
+               ? db_write(source->outbox->db,
+                          DB_BIND_ALL(SQL_CLAIMS_TAKE, params), diag)
+               : status;
 }
 
 struct claiming {
@@ -295,7 +286,8 @@ static enum status settle_rows(const struct foreign_work *work,
     /* The foreign table now records the delivery. */
     if (sent && update->text.data != NULL)
         return write_claims(source, DB_DELETE, held.items, held.count, diag);
-    return queue(source, SQL_CLAIMS_SETTLE, params, 5, diag);
+    return db_write(source->outbox->db, DB_BIND_ALL(SQL_CLAIMS_SETTLE, params),
+                    diag);
 }
 
 /* Without `in_table`, only the claim records the failure. */
@@ -315,8 +307,7 @@ static enum status settle_failure(const struct foreign_work *work,
         db_uuid(work->claim->token)};
     int64_t held = 0;
     enum status status = db_execute(
-        outbox->db, catalog_sql(outbox->catalog, SQL_CLAIMS_FAIL), params, 6,
-        &held, diag);
+        outbox->db, DB_BIND_ALL(SQL_CLAIMS_FAIL, params), &held, diag);
 
     if (status != STATUS_OK || held == 0 || !in_table)
         return status;
@@ -414,8 +405,9 @@ static enum status park_repeated(struct source *source,
     const struct db_table table = {
         source->outbox->names->table[TABLE_OUTBOX_CLAIMS], columns, 4, DB_HOST};
     struct ids repeated = {.arena = &source->arena};
-    enum status status = db_rows_each(db, &source->rows.table.repeated, params,
-                                      2, take_id, &repeated, diag);
+    enum status status = db_rows_each(
+        db, DB_BIND_N(&source->rows.table.repeated, params, 2), take_id,
+        &repeated, diag);
     struct db_value *values;
 
     if (status != STATUS_OK || repeated.count == 0)
@@ -436,7 +428,7 @@ static enum status park_repeated(struct source *source,
     if (status == STATUS_OK)
         status = db_queue_bulk(db, DB_UPDATE, &table, values, repeated.count,
                                -1, diag);
-    return outbox_commit(db, status, diag);
+    return db_end(db, status, diag);
 }
 
 static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
@@ -450,8 +442,8 @@ static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
 
     (void)now;
     arena_reset(&source->arena);
-    status = db_rows_each(db, &source->rows.table.prune, params, 2, take_id,
-                          &gone, diag);
+    status = db_rows_each(db, DB_BIND_ALL(&source->rows.table.prune, params),
+                          take_id, &gone, diag);
     if (status == STATUS_OK && source->rows.table.sent.text.data == NULL)
         status = park_repeated(source, params, diag);
     *more = gone.count == SIZE(FOREIGN_PRUNE_ROWS);
@@ -460,7 +452,7 @@ static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
     status = db_begin(db, diag);
     if (status == STATUS_OK)
         status = write_claims(source, DB_DELETE, gone.items, gone.count, diag);
-    return outbox_commit(db, status, diag);
+    return db_end(db, status, diag);
 }
 
 static void close_source(void *self)

@@ -24,7 +24,7 @@ static enum status transact(const struct foreign_work *work, size_t from,
         status = db_lock_wait(db, wait, diag);
     if (status == STATUS_OK)
         status = work->run(work, from, to, diag);
-    return outbox_commit(db, status, diag);
+    return db_end(db, status, diag);
 }
 
 /* Halves a failing range until each row at fault is isolated. */
@@ -49,7 +49,7 @@ static enum status narrow(const struct foreign_work *work, size_t from,
     if (status == STATUS_OK)
         status = work->set_aside(work, from, locked ? NULL : cause.message,
                                  diag);
-    return outbox_commit(db, status, diag);
+    return db_end(db, status, diag);
 }
 
 enum status foreign_work_run(const struct foreign_work *work, size_t count,

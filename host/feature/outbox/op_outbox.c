@@ -135,20 +135,17 @@ static enum status read_rows(struct op_call *call, struct op_page *page,
         !uuid_parse(text_of(filter.after), &id))
         return diag_set(diag, STATUS_USAGE, OP_CURSOR_INVALID);
     if (page->after[1] == NULL || strcmp(page->after[1], "scheduled") != 0) {
-        status = outbox_list(env->db, env->catalog, &filter, page->limit,
-                             page->details, &call->arena, &rows, diag);
+        status = outbox_list(env->db, &filter, page->limit, page->details,
+                             &call->arena, &rows, diag);
         filter.after = NULL;
     }
     if (status == STATUS_OK && delays && !rows.more)
-        status = outbox_list_delayed(env->db, env->catalog, &filter,
-                                     page->limit, page->details, &call->arena,
-                                     &rows, diag);
+        status = outbox_list_delayed(env->db, &filter, page->limit,
+                                     page->details, &call->arena, &rows, diag);
     if (status == STATUS_OK && page->counts)
-        status = outbox_list_total(env->db, env->catalog, &filter, false,
-                                   &staged, diag);
+        status = outbox_list_total(env->db, &filter, false, &staged, diag);
     if (status == STATUS_OK && page->counts && delays)
-        status = outbox_list_total(env->db, env->catalog, &filter, true,
-                                   &delayed, diag);
+        status = outbox_list_total(env->db, &filter, true, &delayed, diag);
     op_page_fill(page, rows.items, rows.count, rows.more, staged + delayed);
     return status;
 }

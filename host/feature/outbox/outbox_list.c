@@ -88,9 +88,8 @@ static size_t bind(const struct outbox_filter *filter, struct db_value *params)
     return 5;
 }
 
-enum status outbox_list(struct db *db, const struct catalog *catalog,
-                        const struct outbox_filter *filter, size_t limit,
-                        bool payloads, struct arena *arena,
+enum status outbox_list(struct db *db, const struct outbox_filter *filter,
+                        size_t limit, bool payloads, struct arena *arena,
                         struct outbox_rows *rows, struct diag *diag)
 {
     struct db_value params[OUTBOX_FILTER_PARAMS + 3];
@@ -102,16 +101,15 @@ enum status outbox_list(struct db *db, const struct catalog *catalog,
     params[count++] = db_string(filter->after);
     if (filter->from == NULL)
         params[count++] = db_boolean(payloads);
-    return db_rows_each(db,
-                        catalog_sql(catalog, filter->from != NULL
-                                                 ? SQL_CLAIMS_LIST
-                                                 : SQL_OUTBOX_LIST),
-                        params, count, take_row, &reading, diag);
+    return db_rows_each(
+        db,
+        DB_BIND_N(filter->from != NULL ? SQL_CLAIMS_LIST : SQL_OUTBOX_LIST,
+                  params, count),
+        take_row, &reading, diag);
 }
 
-enum status outbox_list_total(struct db *db, const struct catalog *catalog,
-                              const struct outbox_filter *filter, bool delayed,
-                              int64_t *total, struct diag *diag)
+enum status outbox_list_total(struct db *db, const struct outbox_filter *filter,
+                              bool delayed, int64_t *total, struct diag *diag)
 {
     struct db_value params[OUTBOX_FILTER_PARAMS];
     size_t count = bind(filter, params);
@@ -121,11 +119,11 @@ enum status outbox_list_total(struct db *db, const struct catalog *catalog,
 
     if (filter->from != NULL)
         statement = SQL_CLAIMS_MATCHES;
-    return db_query_int64(db, catalog_sql(catalog, statement), params, count,
-                          total, &found, diag);
+    return db_query_int64(db, DB_BIND_N(statement, params, count), total,
+                          &found, diag);
 }
 
-enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
+enum status outbox_list_delayed(struct db *db,
                                 const struct outbox_filter *filter,
                                 size_t limit, bool payloads,
                                 struct arena *arena, struct outbox_rows *rows,
@@ -138,9 +136,9 @@ enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
         db_timestamp(filter->after_due)};
 
     outbox_filter_bind(filter, params);
-    return db_rows_each(db, catalog_sql(catalog, SQL_OUTBOX_DELAY_LIST), params,
-                        OUTBOX_FILTER_PARAMS + 4, take_row,
-                        &(struct reading){arena, rows, limit}, diag);
+    return db_rows_each(
+        db, DB_BIND_N(SQL_OUTBOX_DELAY_LIST, params, OUTBOX_FILTER_PARAMS + 4),
+        take_row, &(struct reading){arena, rows, limit}, diag);
 }
 
 struct outbox_pending outbox_list_counts(struct db_rows *row, size_t column)
@@ -172,8 +170,7 @@ static enum status take_count(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status outbox_list_pending(struct db *db, const struct catalog *catalog,
-                                struct arena *arena,
+enum status outbox_list_pending(struct db *db, struct arena *arena,
                                 struct outbox_pending **items, size_t *count,
                                 struct diag *diag)
 {
@@ -181,6 +178,5 @@ enum status outbox_list_pending(struct db *db, const struct catalog *catalog,
 
     *items = NULL;
     *count = 0;
-    return db_rows_each(db, catalog_sql(catalog, SQL_OUTBOX_PENDING), NULL, 0,
-                        take_count, &counting, diag);
+    return db_rows_each(db, SQL(OUTBOX_PENDING), take_count, &counting, diag);
 }

@@ -6,7 +6,7 @@
 #define HOST_FEATURE_OUTBOX_OUTBOX_LIST_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "driver/db/search.h"
 
 /** A row must match every field that is set. */
@@ -64,14 +64,13 @@ struct outbox_rows {
 struct outbox_row outbox_list_row(struct db_rows *row, struct arena *arena);
 
 /** Reads the first `limit` rows in the order of staging, into `arena`. */
-enum status outbox_list(struct db *db, const struct catalog *catalog,
-                        const struct outbox_filter *filter, size_t limit,
-                        bool payloads, struct arena *arena,
+enum status outbox_list(struct db *db, const struct outbox_filter *filter,
+                        size_t limit, bool payloads, struct arena *arena,
                         struct outbox_rows *rows, struct diag *diag) MUST_CHECK;
 
 /** Appends delayed messages (outbox_delay.h) by due time, until `rows` has
  * `limit` of them. Their status is "scheduled". */
-enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
+enum status outbox_list_delayed(struct db *db,
                                 const struct outbox_filter *filter,
                                 size_t limit, bool payloads,
                                 struct arena *arena, struct outbox_rows *rows,
@@ -79,9 +78,9 @@ enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
 
 /** Counts the matching rows, ignoring filter->after. `delayed` counts the
  * delayed messages instead. */
-enum status outbox_list_total(struct db *db, const struct catalog *catalog,
-                              const struct outbox_filter *filter, bool delayed,
-                              int64_t *total, struct diag *diag) MUST_CHECK;
+enum status outbox_list_total(struct db *db, const struct outbox_filter *filter,
+                              bool delayed, int64_t *total,
+                              struct diag *diag) MUST_CHECK;
 
 /** The unsent messages of one publisher. */
 struct outbox_pending {
@@ -99,8 +98,7 @@ struct outbox_pending {
 struct outbox_pending outbox_list_counts(struct db_rows *row, size_t column);
 
 /** Reads the publishers that have unsent messages, by name, into `arena`. */
-enum status outbox_list_pending(struct db *db, const struct catalog *catalog,
-                                struct arena *arena,
+enum status outbox_list_pending(struct db *db, struct arena *arena,
                                 struct outbox_pending **items, size_t *count,
                                 struct diag *diag) MUST_CHECK;
 

@@ -22,13 +22,13 @@ static enum status unpark(const struct operate_env *env,
                           struct diag *diag)
 {
     const struct outbox_filter *filter = &page->filter;
-    const struct db_value params[] = {
-        db_string(filter->from), db_string(filter->route), db_string(row),
-        db_string(page->to), db_string(filter->search.text)};
     int64_t changed = 0;
-    enum status status = db_execute(
-        env->db, catalog_sql(env->catalog, SQL_CLAIMS_UNPARK), params, 5,
-        &changed, diag);
+    enum status status = db_execute(env->db,
+                                    SQL(CLAIMS_UNPARK, db_string(filter->from),
+                                        db_string(filter->route),
+                                        db_string(row), db_string(page->to),
+                                        db_string(filter->search.text)),
+                                    &changed, diag);
 
     page->changed += changed;
     return status;
@@ -44,9 +44,8 @@ static enum status unpark_page(struct operation *op, void *arg,
     page->changed = 0;
     if (!env->selection.dry_run && env->selection.ids == NULL)
         return unpark(env, page, page->filter.row, diag);
-    status = outbox_list(env->db, env->catalog, &page->filter,
-                         SIZE(OPERATION_ROWS), false, &page->arena, &page->rows,
-                         diag);
+    status = outbox_list(env->db, &page->filter, SIZE(OPERATION_ROWS), false,
+                         &page->arena, &page->rows, diag);
     for (size_t i = 0; status == STATUS_OK && i < page->rows.count; i++) {
         const struct outbox_row *row = &page->rows.items[i];
 
@@ -154,7 +153,7 @@ enum status outbox_retry_delete_delayed(const struct outbox *outbox,
 
         arena_reset(&arena);
         rows = (struct outbox_rows){.count = 0};
-        status = outbox_list_delayed(outbox->db, outbox->catalog, &rest,
+        status = outbox_list_delayed(outbox->db, &rest,
                                      SIZE(DELAYED_DELETE_ROWS), false, &arena,
                                      &rows, diag);
         if (status != STATUS_OK || rows.count == 0)

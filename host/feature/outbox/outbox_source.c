@@ -8,7 +8,6 @@
 
 struct source {
     struct db *db;
-    const struct catalog *catalog;
     const struct publisher *publisher;
     int64_t keep_us;
 };
@@ -37,17 +36,16 @@ static enum status take_candidate(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-enum status outbox_source_scan(struct db *db, const struct db_sql *sql,
-                               const struct db_value *params, size_t nparams,
+enum status outbox_source_scan(struct db *db, struct db_statement statement,
                                relay_candidate_fn fn, void *arg,
                                struct diag *diag)
 {
     struct reading reading = {.candidate = fn, .arg = arg};
-    struct db_sql streamed = *sql;
+    struct db_sql streamed = *db_resolve(db, statement);
 
     streamed.large = true;
-    return db_rows_each(db, &streamed, params, nparams, take_candidate,
-                        &reading, diag);
+    statement.sql = &streamed;
+    return db_rows_each(db, statement, take_candidate, &reading, diag);
 }
 
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
@@ -78,38 +76,28 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status outbox_source_read(struct db *db, const struct db_sql *sql,
-                               const struct db_value *params, size_t nparams,
+enum status outbox_source_read(struct db *db, struct db_statement statement,
                                relay_row_fn fn, void *arg, struct diag *diag)
 {
     struct reading reading = {.row = fn, .arg = arg};
-    struct db_sql streamed = *sql;
+    struct db_sql streamed = *db_resolve(db, statement);
 
     streamed.large = true;
-    return db_rows_each(db, &streamed, params, nparams, take_row, &reading,
-                        diag);
-}
-
-static enum status queue(const struct source *source,
-                         enum sql_statement statement,
-                         const struct db_value *params, size_t nparams,
-                         struct diag *diag)
-{
-    return db_queue(source->db, catalog_sql(source->catalog, statement), params,
-                    nparams, DB_ANY_ROWS, -1, diag);
+    statement.sql = &streamed;
+    return db_rows_each(db, statement, take_row, &reading, diag);
 }
 
 static enum status scan(void *self, size_t limit, relay_candidate_fn fn,
                         void *arg, struct diag *diag)
 {
     const struct source *source = self;
-    const struct db_value params[] = {
-        db_string(source->publisher->name), db_integer((int64_t)limit),
-        db_boolean(!source->publisher->continues)};
 
     return outbox_source_scan(source->db,
-                              catalog_sql(source->catalog, SQL_OUTBOX_SCAN),
-                              params, 3, fn, arg, diag);
+                              SQL(OUTBOX_SCAN,
+                                  db_string(source->publisher->name),
+                                  db_integer((int64_t)limit),
+                                  db_boolean(!source->publisher->continues)),
+                              fn, arg, diag);
 }
 
 static enum status claim_rows(void *self, const struct relay_claim *claim,
@@ -122,23 +110,24 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
         db_timestamp(claim->expires_at)};
     bool separate = catalog_raw(db_dialect(source->db), SQL_OUTBOX_CLAIM)
                         .data != NULL;
-    const struct db_sql *claimed = catalog_sql(source->catalog,
-                                               SQL_OUTBOX_CLAIMED);
     const size_t nparams = separate ? 2 : 4;
     struct reading reading = {.row = fn, .arg = arg};
     enum status status = db_begin(source->db, diag);
 
     if (status == STATUS_OK && separate)
-        status = queue(source, SQL_OUTBOX_CLAIM, params, 4, diag);
+        status = db_write(source->db, DB_BIND_ALL(SQL_OUTBOX_CLAIM, params),
+                          diag);
     /* A result that travels with COMMIT is held whole, and rows may be large.
      */
     if (status == STATUS_OK && count == 1)
-        status = db_queue_query(source->db, claimed, params, nparams, take_row,
-                                &reading, -1, diag);
+        status = db_queue_query(source->db,
+                                DB_BIND_N(SQL_OUTBOX_CLAIMED, params, nparams),
+                                take_row, &reading, -1, diag);
     else if (status == STATUS_OK)
-        status = outbox_source_read(source->db, claimed, params, nparams, fn,
-                                    arg, diag);
-    return outbox_commit(source->db, status, diag);
+        status = outbox_source_read(
+            source->db, DB_BIND_N(SQL_OUTBOX_CLAIMED, params, nparams), fn, arg,
+            diag);
+    return db_end(source->db, status, diag);
 }
 
 static enum status settle(void *self, const struct relay_claim *claim,
@@ -154,9 +143,10 @@ static enum status settle(void *self, const struct relay_claim *claim,
     enum status status = db_begin(source->db, diag);
 
     if (status == STATUS_OK && outcome->nsent > 0)
-        status = queue(source, SQL_OUTBOX_SENT, sent, 3, diag);
+        status = db_write(source->db, DB_BIND_ALL(SQL_OUTBOX_SENT, sent), diag);
     if (status == STATUS_OK && outcome->nreleased > 0)
-        status = queue(source, SQL_OUTBOX_RELEASE, released, 2, diag);
+        status = db_write(source->db, DB_BIND_ALL(SQL_OUTBOX_RELEASE, released),
+                          diag);
     for (size_t i = 0; status == STATUS_OK && i < outcome->nfailed; i++) {
         const struct relay_failure *failure = &outcome->failed[i];
         const struct db_value params[] = {
@@ -164,9 +154,10 @@ static enum status settle(void *self, const struct relay_claim *claim,
             db_string(failure->parked ? "parked" : "pending"),
             db_timestamp(failure->retry_at), db_string(failure->error)};
 
-        status = queue(source, SQL_OUTBOX_FAIL, params, 5, diag);
+        status = db_write(source->db, DB_BIND_ALL(SQL_OUTBOX_FAIL, params),
+                          diag);
     }
-    return outbox_commit(source->db, status, diag);
+    return db_end(source->db, status, diag);
 }
 
 static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
@@ -182,11 +173,10 @@ static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
         return STATUS_OK;
     status = db_begin(source->db, diag);
     if (status == STATUS_OK)
-        status = db_execute(source->db,
-                            catalog_sql(source->catalog, SQL_OUTBOX_PRUNE),
-                            params, 3, &deleted, diag);
+        status = db_execute(source->db, DB_BIND_ALL(SQL_OUTBOX_PRUNE, params),
+                            &deleted, diag);
     *more = deleted * 10 >= SIZE(OUTBOX_PRUNE_ROWS);
-    return outbox_commit(source->db, status, diag);
+    return db_end(source->db, status, diag);
 }
 
 struct relay_source outbox_source(const struct outbox *outbox,
@@ -202,6 +192,6 @@ struct relay_source outbox_source(const struct outbox *outbox,
     };
     struct source *source = mem_alloc(sizeof(*source));
 
-    *source = (struct source){outbox->db, outbox->catalog, publisher, keep_us};
+    *source = (struct source){outbox->db, publisher, keep_us};
     return (struct relay_source){&ops, source};
 }

@@ -15,14 +15,12 @@ struct relay_source outbox_source(const struct outbox *outbox,
                                   int64_t keep_us);
 
 /** Runs a query for id, key, enum relay_state and one or two due times. */
-enum status outbox_source_scan(struct db *db, const struct db_sql *sql,
-                               const struct db_value *params, size_t nparams,
+enum status outbox_source_scan(struct db *db, struct db_statement statement,
                                relay_candidate_fn fn, void *arg,
                                struct diag *diag) MUST_CHECK;
 
 /** Runs a query with the columns of outbox_claimed.sql. */
-enum status outbox_source_read(struct db *db, const struct db_sql *sql,
-                               const struct db_value *params, size_t nparams,
+enum status outbox_source_read(struct db *db, struct db_statement statement,
                                relay_row_fn fn, void *arg,
                                struct diag *diag) MUST_CHECK;
 

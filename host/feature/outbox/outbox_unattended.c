@@ -18,12 +18,12 @@ struct check {
 static enum status has_row(const struct check *c, enum sql_statement statement,
                            int64_t since, bool *found, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(c->publisher->name),
-                                      db_timestamp(since)};
     int64_t one;
 
-    return db_query_int64(c->app->db, catalog_sql(c->app->catalog, statement),
-                          params, 2, &one, found, diag);
+    return db_query_int64(
+        c->app->db,
+        DB_BIND(statement, db_string(c->publisher->name), db_timestamp(since)),
+        &one, found, diag);
 }
 
 /* The relay's own scan decides, so rows that wait for their key do not count.
@@ -108,9 +108,8 @@ static enum status poll_foreign(void *arg, int64_t since, bool *unattended,
     enum status status = STATUS_OK;
 
     if (is_old(c->backlog, since))
-        status = db_rows_each(c->app->db,
-                              catalog_sql(c->app->catalog, SQL_STATUS_OWNERS),
-                              NULL, 0, take_owner, c, diag);
+        status = db_rows_each(c->app->db, SQL(STATUS_OWNERS), take_owner, c,
+                              diag);
     *unattended = is_old(c->backlog, since) && !c->leased;
     return status;
 }

@@ -88,13 +88,13 @@ static enum status find_sender(struct search *s, struct diag *diag)
     s->ids = arena_alloc(&s->plan->arena, SAMPLE * sizeof(*s->ids));
     /* Any other table shows which rows were sent. */
     if (status == STATUS_OK && table.sent.text.len == 0)
-        status = db_rows_each(app->db, &table.scan, params, 3, take_id, s,
-                              diag);
+        status = db_rows_each(app->db, DB_BIND_ALL(&table.scan, params),
+                              take_id, s, diag);
     foreign_table_close(&table);
     if (status != STATUS_OK || s->count == 0)
         return status;
-    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_CLAIMS_SENDERS),
-                        (struct db_value[]){db_texts(s->ids, s->count)}, 1,
+    return db_rows_each(app->db,
+                        SQL(CLAIMS_SENDERS, db_texts(s->ids, s->count)),
                         take_sender, s, diag);
 }
 
@@ -114,9 +114,8 @@ static enum status inspect_name(struct plan *plan,
 
     if (!plan->for_status && !app->stages_only && !publishing_skips(app, o) &&
         optional_tables_can_read(app, TABLE_OUTBOX_CLAIMS)) {
-        status = db_query_int64(app->db,
-                                catalog_sql(app->catalog, SQL_CLAIMS_MATCHES),
-                                own, 5, &claims, &found, diag);
+        status = db_query_int64(app->db, DB_BIND_ALL(SQL_CLAIMS_MATCHES, own),
+                                &claims, &found, diag);
         if (status == STATUS_OK && claims == 0)
             status = find_sender(&s, diag);
     }

@@ -17,7 +17,7 @@ static enum status store(const struct outbox *outbox,
     if (status == STATUS_OK)
         status = db_queue_bulk(outbox->db, DB_UPSERT, &table, values, 1, -1,
                                diag);
-    return outbox_commit(outbox->db, status, diag);
+    return db_end(outbox->db, status, diag);
 }
 
 enum status publisher_state_pause(const struct outbox *outbox, const char *name,
@@ -93,9 +93,8 @@ enum status publisher_states_read(const struct outbox *outbox,
     struct reading reading = {arena, states};
 
     *states = (struct publisher_states){.count = 0};
-    return db_rows_each(outbox->db,
-                        catalog_sql(outbox->catalog, SQL_OUTBOX_PUBLISHERS),
-                        NULL, 0, take_state, &reading, diag);
+    return db_rows_each(outbox->db, SQL(OUTBOX_PUBLISHERS), take_state,
+                        &reading, diag);
 }
 
 struct publisher_state

@@ -87,8 +87,8 @@ static enum status count_table(struct application *app,
                                             diag);
 
     if (status == STATUS_OK)
-        status = db_rows_each(app->db, &table.summary, params, 2, take_summary,
-                              found, diag);
+        status = db_rows_each(app->db, DB_BIND_ALL(&table.summary, params),
+                              take_summary, found, diag);
     foreign_table_close(&table);
     return status;
 }
@@ -242,9 +242,8 @@ static void add_delayed(struct application *app, struct status_outbox *own)
 
     if ((app->outbox.has_delays ||
          optional_tables_can_read(app, TABLE_OUTBOX_DELAYS)) &&
-        db_rows_each(app->db,
-                     catalog_sql(app->catalog, SQL_OUTBOX_DELAY_COUNTS), NULL,
-                     0, take_delayed, own, &diag) != STATUS_OK)
+        db_rows_each(app->db, SQL(OUTBOX_DELAY_COUNTS), take_delayed, own,
+                     &diag) != STATUS_OK)
         status_word_say(own->report, true,
                         "the delayed messages cannot be read: %s",
                         diag.message);
@@ -257,9 +256,8 @@ static enum status read_pending(void *self,
     struct status_outbox *own = self;
 
     own->report = reading->report;
-    return outbox_list_pending(reading->app->db, reading->app->catalog,
-                               &own->report->arena, &own->pending, &own->count,
-                               diag);
+    return outbox_list_pending(reading->app->db, &own->report->arena,
+                               &own->pending, &own->count, diag);
 }
 
 /* Runs outside a transaction, because a foreign table that cannot be read is

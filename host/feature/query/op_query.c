@@ -168,8 +168,7 @@ static const char *find_outdated(struct application *app,
 
         if (op_read_projection(app->script, name.name, &d, &ignored) ==
                 STATUS_OK &&
-            registry_read(app->db, app->catalog, &name, &row, &ignored) ==
-                STATUS_OK &&
+            registry_read(app->db, &name, &row, &ignored) == STATUS_OK &&
             row.exists &&
             fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
                 .part[FINGERPRINT_SHAPE])

@@ -144,8 +144,9 @@ static enum status run_once(struct db *db,
     params.sql.large = result != NULL;
     db_deadline(db, clock_monotonic() + time_limit_us);
     if (status == STATUS_OK)
-        status = db_query(db, &params.sql, params.values, params.count, &rows,
-                          diag);
+        status = db_query(db,
+                          DB_BIND_N(&params.sql, params.values, params.count),
+                          &rows, diag);
     if (status == STATUS_OK)
         status = result != NULL
                      ? read_rows(query, rows, &arena, result, diag)

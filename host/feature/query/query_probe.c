@@ -38,7 +38,7 @@ static enum status prepare(struct db *db, struct query_text *text,
             text->tokens[i].instead == NULL)
             text->tokens[i].instead = " NULL ";
     sql = query_text_write(text);
-    return db_query(db, &sql, NULL, 0, rows, diag);
+    return db_query(db, DB_BIND(&sql), rows, diag);
 }
 
 /* --- the sources of an expression ----------------------------------------- */

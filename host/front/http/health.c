@@ -41,14 +41,13 @@ static void check_ready(const struct op_context *context,
     bool abandoned = false;
     struct diag diag;
     enum status status = high_water_mark_read(context->app->db,
-                                              context->app->catalog,
                                               TOPIC_EVENT_STORE, &mark, &diag);
 
     if (status == STATUS_OK)
         status = db_check_writable(context->app->db, &diag);
     if (status == STATUS_OK)
-        (void)!owner_each_abandoned(context->app->db, context->app->catalog,
-                                    note_abandoned, &abandoned, &diag);
+        (void)!owner_each_abandoned(context->app->db, note_abandoned,
+                                    &abandoned, &diag);
     for (size_t i = 0; i < count; i++) {
         requests[i]->failure = status;
         if (abandoned)

@@ -15,8 +15,8 @@ bool admin_renamed_refuse(struct application *app,
     if (status == STATUS_OK)
         status = db_begin_read(app->db, &diag);
     if (status == STATUS_OK)
-        status = former_read(app->db, app->catalog, projection, &request->arena,
-                             &successor, &diag);
+        status = former_read(app->db, projection, &request->arena, &successor,
+                             &diag);
     db_rollback(app->db);
     if (status != STATUS_OK || successor == NULL ||
         strcmp(successor, projection) == 0)

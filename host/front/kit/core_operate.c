@@ -134,10 +134,9 @@ static enum status compact_topics(struct application *app, struct diag *diag)
     while (status == STATUS_OK && found) {
         struct compaction_report report = {.more = true};
 
-        status = compaction_next(app->db, app->catalog, &topic, &found, diag);
+        status = compaction_next(app->db, &topic, &found, diag);
         while (status == STATUS_OK && found && report.more)
-            status = compaction_step(app->db, app->catalog, &policy, &topic,
-                                     &report, diag);
+            status = compaction_step(app->db, &policy, &topic, &report, diag);
     }
     compaction_free(&topic);
     return status;

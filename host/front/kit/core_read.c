@@ -176,7 +176,7 @@ static enum status run_query(struct test_host *host, struct text sql,
                         "given",
                         wanted, nparams);
     statement = db_sql_make(buffer_text(rewritten), DB_PERSON);
-    status = db_query(db, &statement, params, nparams, &rows, diag);
+    status = db_query(db, DB_BIND_N(&statement, params, nparams), &rows, diag);
     if (status != STATUS_OK)
         return status;
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more)

@@ -93,7 +93,7 @@ static int method_clear(lua_State *L)
     buffer_append_string(text, "DELETE FROM ");
     db_print_name(db, luaL_checkstring(L, 2), text);
     sql = db_sql_make(buffer_text(text), DB_PERSON);
-    return core_module_answer(L, db_execute(db, &sql, NULL, 0, NULL, &diag),
+    return core_module_answer(L, db_execute(db, DB_BIND(&sql), NULL, &diag),
                               text, &diag);
 }
 
@@ -107,7 +107,7 @@ static enum status put_state(struct application *app, const char *type,
     struct saga_instances instances;
     enum status status = db_begin(app->db, diag);
 
-    saga_instances_init(&instances, type, names, app->catalog);
+    saga_instances_init(&instances, type, names);
     if (status == STATUS_OK)
         status = saga_instances_load(&instances, app->db, &row, 1, arena, diag);
     if (!row.stored)
@@ -119,10 +119,7 @@ static enum status put_state(struct application *app, const char *type,
             &instances, app->db, rows, 1, -1, arena, diag);
     if (status == STATUS_OK)
         status = saga_revisions_save(app->db, names, rows, 1, -1, arena, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+    return db_end(app->db, status, diag);
 }
 
 /* host:saga_state(type, id, json, revision) */

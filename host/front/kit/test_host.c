@@ -107,10 +107,8 @@ static enum status store_events(struct test_host *host, bool capture,
                                       &bad, diag)
                          : append_events(app->store, app->db, &options, events,
                                          count, results, &bad, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
+    status = db_end(app->db, status, diag);
     if (status != STATUS_OK) {
-        db_rollback(app->db);
         if (bad < count)
             return diag_wrap(diag, "event %zu", bad + 1);
     }

@@ -64,9 +64,7 @@ static enum status create(struct db *db, const char *table, struct diag *diag)
     buffer_printf(&sql, "CREATE TABLE IF NOT EXISTS %s " COLUMNS, table);
     if (status == STATUS_OK)
         status = db_script(db, buffer_text(&sql), DB_PERSON, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+    status = db_end(db, status, diag);
     buffer_free(&sql);
     return status;
 }

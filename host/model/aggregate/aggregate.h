@@ -31,7 +31,6 @@ struct aggregates_options {
     struct handler handler;
     const char *dialect;
     const struct names *names;
-    const struct catalog *catalog;
     struct event_store *store;
     struct uuid_source *ids;
     const struct clock *clock;

@@ -224,8 +224,7 @@ static enum status explain_failure(const struct dispatch *d,
 
     name_event(d, message);
     if (!declaration_reads(d->declaration, message->type)) {
-        status = state_table_open(&state, d->db, options->catalog,
-                                  options->names, diag);
+        status = state_table_open(&state, d->db, options->names, diag);
         if (status == STATUS_OK)
             status = applied_types_is_later(&state, d->declaration,
                                             message->type, &later, diag);

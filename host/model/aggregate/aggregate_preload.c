@@ -15,8 +15,7 @@ enum status aggregates_hold_erasures(struct aggregates *aggregates,
 
     if (!options->erasable)
         return STATUS_OK;
-    return db_queue(db, catalog_sql(options->catalog, SQL_ERASURE_GATE_PASS),
-                    NULL, 0, DB_ANY_ROWS, -1, diag);
+    return db_write(db, SQL(ERASURE_GATE_PASS), diag);
 }
 
 enum status aggregates_begin(struct aggregates *aggregates, struct db *db,
@@ -66,9 +65,8 @@ static enum status preload_ids(struct aggregates *a, struct db *db,
         return STATUS_OK;
     param = db_texts(ids, n);
     *asked = (struct asked){commands, count};
-    return db_queue_query(
-        db, catalog_sql(a->options.catalog, SQL_COMMAND_RESULTS_KNOWN), &param,
-        1, take_known, asked, -1, diag);
+    return db_queue_query(db, SQL(COMMAND_RESULTS_KNOWN, param), take_known,
+                          asked, -1, diag);
 }
 
 enum status aggregates_preload(struct aggregates *aggregates, struct db *db,

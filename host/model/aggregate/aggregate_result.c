@@ -99,8 +99,7 @@ static enum status check_digest(const struct dispatch *d, struct diag *diag)
     const struct command_digest digest = digest_of(d);
     char id[UUID_TEXT_LEN + 1];
     bool differs;
-    enum status status = command_digest_compare(
-        d->db, d->aggregates->options.catalog, &digest, &differs, diag);
+    enum status status = command_digest_compare(d->db, &digest, &differs, diag);
 
     if (status != STATUS_OK || !differs)
         return status;
@@ -251,8 +250,7 @@ enum status aggregate_result_find(struct dispatch *d, bool *done,
     enum status status;
 
     *done = false;
-    status = command_result_read(d->db, a->options.catalog, &a->arena, &result,
-                                 diag);
+    status = command_result_read(d->db, &a->arena, &result, diag);
     if (status != STATUS_OK || result.outcome.data == NULL)
         return status;
     if (!text_equal(result.aggregate_type, text_of(d->declaration->name)) ||

@@ -17,7 +17,6 @@ static struct tag_index index_of(const struct aggregates *a, struct db *db)
 {
     return (struct tag_index){
         .db = db,
-        .catalog = a->options.catalog,
         .names = a->options.names,
         .store = a->options.store,
         .types = a->options.types,

@@ -156,16 +156,16 @@ static const struct db_column COLUMNS[COLUMN_COUNT] = {
     {"created_at", DB_TIMESTAMP, DB_SET},
 };
 
-enum status command_digest_compare(struct db *db, const struct catalog *catalog,
+enum status command_digest_compare(struct db *db,
                                    const struct command_digest *digest,
                                    bool *differs, struct diag *diag)
 {
-    const struct db_value params[] = {db_uuid(digest->id),
-                                      db_string(digest->text)};
     int64_t one;
 
-    return db_query_int64(db, catalog_sql(catalog, SQL_COMMAND_DIGEST_DIFFERS),
-                          params, 2, &one, differs, diag);
+    return db_query_int64(db,
+                          SQL(COMMAND_DIGEST_DIFFERS, db_uuid(digest->id),
+                              db_string(digest->text)),
+                          &one, differs, diag);
 }
 
 /* An upsert, because a digest can outlive the earlier result of its id. */
@@ -194,13 +194,12 @@ enum status command_digests_write(struct db *db, const struct names *names,
     return db_queue_bulk(db, DB_UPSERT, table, rows, count, 0, diag);
 }
 
-enum status command_digests_expire(struct db *db, const struct catalog *catalog,
-                                   int64_t before_us, int64_t limit,
-                                   int64_t *deleted, struct diag *diag)
+enum status command_digests_expire(struct db *db, int64_t before_us,
+                                   int64_t limit, int64_t *deleted,
+                                   struct diag *diag)
 {
-    const struct db_value params[] = {db_timestamp(before_us),
-                                      db_integer(limit)};
-
-    return db_execute(db, catalog_sql(catalog, SQL_COMMAND_DIGESTS_EXPIRE),
-                      params, 2, deleted, diag);
+    return db_execute(
+        db,
+        SQL(COMMAND_DIGESTS_EXPIRE, db_timestamp(before_us), db_integer(limit)),
+        deleted, diag);
 }

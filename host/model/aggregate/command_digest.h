@@ -10,7 +10,6 @@
 #define HOST_MODEL_AGGREGATE_COMMAND_DIGEST_H
 
 #include "base/digest.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "model/declaration.h"
 #include "store/schema/names.h"
@@ -28,7 +27,7 @@ void command_digest_compute(struct command_digest *digest,
                             struct text args);
 
 /** Sets *differs if the stored result of digest->id has another digest. */
-enum status command_digest_compare(struct db *db, const struct catalog *catalog,
+enum status command_digest_compare(struct db *db,
                                    const struct command_digest *digest,
                                    bool *differs, struct diag *diag) MUST_CHECK;
 
@@ -41,9 +40,8 @@ enum status command_digests_write(struct db *db, const struct names *names,
                                   struct diag *diag) MUST_CHECK;
 
 /** Like command_results_expire. */
-enum status command_digests_expire(struct db *db, const struct catalog *catalog,
-                                   int64_t before_us, int64_t limit,
-                                   int64_t *deleted,
+enum status command_digests_expire(struct db *db, int64_t before_us,
+                                   int64_t limit, int64_t *deleted,
                                    struct diag *diag) MUST_CHECK;
 
 #endif

@@ -43,8 +43,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status command_result_read(struct db *db, const struct catalog *catalog,
-                                struct arena *arena,
+enum status command_result_read(struct db *db, struct arena *arena,
                                 struct command_result *result,
                                 struct diag *diag)
 {
@@ -52,8 +51,8 @@ enum status command_result_read(struct db *db, const struct catalog *catalog,
     struct reading reading = {arena, result};
 
     result->outcome = TEXT_NONE;
-    return db_rows_each(db, catalog_sql(catalog, SQL_COMMAND_RESULT_READ),
-                        params, 1, take_row, &reading, diag);
+    return db_rows_each(db, DB_BIND_ALL(SQL_COMMAND_RESULT_READ, params),
+                        take_row, &reading, diag);
 }
 
 enum status command_result_write(struct db *db, const struct names *names,
@@ -85,13 +84,12 @@ enum status command_result_write(struct db *db, const struct names *names,
     return db_queue_bulk(db, DB_INSERT, table, rows, count, 0, diag);
 }
 
-enum status command_results_expire(struct db *db, const struct catalog *catalog,
-                                   int64_t before_us, int64_t limit,
-                                   int64_t *deleted, struct diag *diag)
+enum status command_results_expire(struct db *db, int64_t before_us,
+                                   int64_t limit, int64_t *deleted,
+                                   struct diag *diag)
 {
-    const struct db_value params[] = {db_timestamp(before_us),
-                                      db_integer(limit)};
-
-    return db_execute(db, catalog_sql(catalog, SQL_COMMAND_RESULTS_EXPIRE),
-                      params, 2, deleted, diag);
+    return db_execute(
+        db,
+        SQL(COMMAND_RESULTS_EXPIRE, db_timestamp(before_us), db_integer(limit)),
+        deleted, diag);
 }

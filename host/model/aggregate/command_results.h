@@ -7,7 +7,6 @@
 #define HOST_MODEL_AGGREGATE_COMMAND_RESULTS_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "store/schema/names.h"
 
@@ -29,8 +28,7 @@ void command_result_print_event(struct text aggregate_type,
                                 struct buffer *out);
 
 /** Looks up result->id and fills the other fields. */
-enum status command_result_read(struct db *db, const struct catalog *catalog,
-                                struct arena *arena,
+enum status command_result_read(struct db *db, struct arena *arena,
                                 struct command_result *result,
                                 struct diag *diag) MUST_CHECK;
 
@@ -46,9 +44,8 @@ enum status command_result_write(struct db *db, const struct names *names,
 
 /** Deletes up to `limit` results stored before the time `before_us`. `deleted`
  * receives the number of deleted results and may be NULL. */
-enum status command_results_expire(struct db *db, const struct catalog *catalog,
-                                   int64_t before_us, int64_t limit,
-                                   int64_t *deleted,
+enum status command_results_expire(struct db *db, int64_t before_us,
+                                   int64_t limit, int64_t *deleted,
                                    struct diag *diag) MUST_CHECK;
 
 #endif

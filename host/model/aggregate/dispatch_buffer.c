@@ -77,10 +77,8 @@ enum status dispatch_buffer_lock(struct dispatch_buffer *b,
     status = aggregates_hold_erasures(a, db, diag);
     if (status != STATUS_OK)
         return status;
-    return db_queue(db,
-                    catalog_sql(a->options.catalog,
-                                turn ? SQL_DISPATCH_TURN : SQL_DISPATCH_SHARE),
-                    NULL, 0, DB_ANY_ROWS, -1, diag);
+    return db_write(db, DB_BIND(turn ? SQL_DISPATCH_TURN : SQL_DISPATCH_SHARE),
+                    diag);
 }
 
 static uint64_t hash_of(const struct aggregate_command *command)
@@ -303,9 +301,8 @@ enum status dispatch_buffer_read_ids(struct dispatch_buffer *b,
         map_put(&b->ids, arena_copy(&a->arena, ids[i]), true, &added);
     if (status != STATUS_OK)
         return status;
-    return db_rows_each(
-        db, catalog_sql(a->options.catalog, SQL_COMMAND_RESULTS_KNOWN), &param,
-        1, take_used, &b->ids, diag);
+    return db_rows_each(db, SQL(COMMAND_RESULTS_KNOWN, param), take_used,
+                        &b->ids, diag);
 }
 
 /* --- deciding ------------------------------------------------------------- */

@@ -234,7 +234,8 @@ enum status snapshot_write(struct snapshots *snapshots, struct db *db,
     row[4] = params[2];
     row[5] = db_text_value(snapshot->state);
     row[6] = db_timestamp(now_us);
-    status = db_queue(db, &table->forget, params, 3, DB_ANY_ROWS, 0, diag);
+    status = db_queue(db, DB_BIND_ALL(&table->forget, params), DB_ANY_ROWS, 0,
+                      diag);
     if (status != STATUS_OK)
         return status;
     return db_queue_bulk(db, DB_INSERT, &table->rows, row, 1, 0, diag);

@@ -7,7 +7,6 @@
 #define HOST_MODEL_AGGREGATE_SNAPSHOT_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "store/schema/names.h"
 

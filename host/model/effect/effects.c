@@ -641,7 +641,7 @@ enum status effects_send(struct effects *effects, struct db *db,
         status = send_messages(effects, db, diag);
     }
     if (status == STATUS_OK && effects->appended && effects->options.notify)
-        status = notify_send(db, effects->options.aggregates.catalog, diag);
+        status = notify_send(db, diag);
     if (status == STATUS_OK)
         effects_count(effects);
     if (status != STATUS_REFUSED && status != STATUS_INVALID &&

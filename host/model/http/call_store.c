@@ -192,9 +192,8 @@ enum status call_store_queue_read(struct call_store *store,
     param = db_texts(texts, count);
     reading = arena_alloc(arena, sizeof(*reading));
     *reading = (struct reading){arena, ids, *calls, count};
-    return db_queue_query(store->env.db,
-                          catalog_sql(store->env.catalog, SQL_CALL_KEYS_READ),
-                          &param, 1, take_row, reading, -1, diag);
+    return db_queue_query(store->env.db, SQL(CALL_KEYS_READ, param), take_row,
+                          reading, -1, diag);
 }
 
 static void change(struct call_store *store, const struct uuid *id,
@@ -256,16 +255,14 @@ static enum status write_changes(const struct call_store *store, struct db *db,
         nrows++;
     }
     if (now >= store->sweep_at[db != store->env.db])
-        status = db_queue(db,
-                          catalog_sql(store->env.catalog, SQL_CALL_KEYS_EXPIRE),
-                          &oldest, 1, DB_ANY_ROWS, tag, diag);
+        status = db_queue(db, SQL(CALL_KEYS_EXPIRE, oldest), DB_ANY_ROWS, tag,
+                          diag);
     if (status == STATUS_OK && nrows > 0)
         status = db_queue_bulk(db, DB_UPSERT, &whole, rows, nrows, tag, diag);
     dropped = db_texts(ids, nids);
     if (status == STATUS_OK && nids > 0)
-        status = db_queue(db,
-                          catalog_sql(store->env.catalog, SQL_CALL_KEYS_DELETE),
-                          &dropped, 1, DB_ANY_ROWS, tag, diag);
+        status = db_queue(db, SQL(CALL_KEYS_DELETE, dropped), DB_ANY_ROWS, tag,
+                          diag);
     if (status == STATUS_OK)
         status = db_commit(db, failed_tag, diag);
     db_rollback(db);

@@ -17,7 +17,6 @@ struct projection {
     const struct clock *clock;
     struct read_model_table table;
     struct handler_sql *sql; /* queries only */
-    const struct catalog *catalog;
     struct projection_topic topic;
     bool retraces; /* reapplying units whose changes are in `topic` */
 
@@ -304,7 +303,6 @@ static struct projection_delete delete_of(struct projection *p)
 {
     return (struct projection_delete){
         .declaration = p->declaration,
-        .catalog = p->catalog,
         .table = &p->table,
         .topic = &p->topic,
         .ids = p->ids,
@@ -562,18 +560,15 @@ struct projection *projection_new(const struct projection_options *options)
     struct read_model_writer writer;
 
     p->declaration = options->declaration;
-    p->catalog = options->catalog;
     read_model_writer_init(&writer, options->declaration->name, options->names,
-                           options->catalog, options->partitions,
-                           options->notify);
+                           options->partitions, options->notify);
     projection_topic_init(&p->topic, options->declaration, options->cascade,
                           &writer);
     p->handler = options->handler;
     p->ids = options->ids;
     p->clock = options->clock;
     p->sql = handler_sql_new(options->db);
-    read_model_table_init(&p->table, options->declaration, options->names,
-                          options->catalog);
+    read_model_table_init(&p->table, options->declaration, options->names);
     return p;
 }
 

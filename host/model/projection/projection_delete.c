@@ -32,8 +32,8 @@ static enum status ask_topic(const struct projection_delete *d, struct db *db,
                              struct diag *diag)
 {
     struct read_model_switch state;
-    enum status status = read_model_switch_read(
-        db, d->catalog, d->declaration->name, d->arena, &state, diag);
+    enum status status = read_model_switch_read(db, d->declaration->name,
+                                                d->arena, &state, diag);
 
     d->topic->on = status == STATUS_OK && state.on;
     projection_topic_begin(d->topic);
@@ -69,10 +69,11 @@ static enum status add_lost_rows(struct finding *finding, struct db *db,
             keys[lost++] = finding->rows[i].key;
     if (lost == 0 || !d->topic->on || d->silent)
         return STATUS_OK;
-    return db_rows_each(db, catalog_sql(d->catalog, SQL_READ_MODEL_LATEST_OF),
-                        (struct db_value[]){db_string(d->declaration->name),
-                                            db_texts(keys, lost)},
-                        2, take_published, finding, diag);
+    return db_rows_each(db,
+                        SQL(READ_MODEL_LATEST_OF,
+                            db_string(d->declaration->name),
+                            db_texts(keys, lost)),
+                        take_published, finding, diag);
 }
 
 enum status projection_delete_keys(const struct projection_delete *d,

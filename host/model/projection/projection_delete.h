@@ -14,7 +14,6 @@
  * `topic`. */
 struct projection_delete {
     const struct declaration *declaration;
-    const struct catalog *catalog;
     struct read_model_table *table;
     struct projection_topic *topic;
     struct uuid_source *ids;

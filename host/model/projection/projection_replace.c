@@ -20,7 +20,6 @@ static enum status delete_rows(struct writer *w, bool survivors,
     const struct projection_replacement *r = w->replacement;
     const struct projection_delete delete = {
         .declaration = o->declaration,
-        .catalog = o->catalog,
         .table = &w->table,
         .topic = &w->topic,
         .ids = o->ids,
@@ -154,10 +153,10 @@ enum status projection_replace(const struct projection_options *options,
     struct read_model_writer appender;
     enum status status;
 
-    read_model_writer_init(&appender, d->name, options->names, options->catalog,
+    read_model_writer_init(&appender, d->name, options->names,
                            options->partitions, options->notify);
     projection_topic_init(&w.topic, d, options->cascade, &appender);
-    read_model_table_init(&w.table, d, options->names, options->catalog);
+    read_model_table_init(&w.table, d, options->names);
     status = delete_rows(&w, false, diag);
     if (status == STATUS_OK)
         status = delete_rows(&w, true, diag);

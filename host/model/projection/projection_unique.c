@@ -55,8 +55,8 @@ find_values(struct search *search, const char *field,
          * date */
         struct db_sql sql = db_sql_make(buffer_text(&native), DB_PERSON);
 
-        status = db_rows_each(search->db, &sql, values, count, take_holder,
-                              search, diag);
+        status = db_rows_each(search->db, DB_BIND_N(&sql, values, count),
+                              take_holder, search, diag);
     }
     buffer_free(&text);
     buffer_free(&native);

@@ -334,8 +334,8 @@ static enum status finish(struct db *db, struct query *q, enum status status,
         const struct db_sql statement = db_sql_make(buffer_text(&text),
                                                     DB_PERSON);
 
-        status = db_rows_each(db, &statement, q->params, q->nparams, fn, arg,
-                              diag);
+        status = db_rows_each(db, DB_BIND_N(&statement, q->params, q->nparams),
+                              fn, arg, diag);
     }
     /* SQLSTATE class 22 means that the database cannot represent a caller's
      * value. */

@@ -64,7 +64,7 @@ static enum status read_rows(struct batch *batch, struct diag *diag)
     params[nparams++] = db_integer(SIZE(FILL_BATCH_ROWS));
     buffer_printf(&text, " ORDER BY \"read_model_id\" LIMIT ?%zu", nparams);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
-    status = db_query(batch->db, &sql, params, nparams, &rows, diag);
+    status = db_query(batch->db, DB_BIND_N(&sql, params, nparams), &rows, diag);
     if (status == STATUS_OK) {
         status = take_rows(batch, rows, diag);
         db_rows_close(rows);
@@ -108,9 +108,8 @@ static enum status leave_known(struct batch *batch, size_t *left,
         ids[i] = (struct text){id, UUID_TEXT_LEN};
     }
     param = db_texts(ids, batch->count);
-    status = db_rows_each(batch->db,
-                          catalog_sql(batch->fill->catalog, SQL_READ_MODEL_IDS),
-                          &param, 1, take_id, &known, diag);
+    status = db_rows_each(batch->db, SQL(READ_MODEL_IDS, param), take_id,
+                          &known, diag);
     *left = 0;
     for (size_t i = 0; i < batch->count; i++)
         if (map_get(&known.ids, ids[i]) == MAP_ABSENT)
@@ -130,12 +129,12 @@ static enum status append(struct batch *batch, struct diag *diag)
     size_t left = 0;
     enum status status = STATUS_OK;
 
-    read_model_writer_init(&writer, projection, fill->names, fill->catalog,
-                           fill->partitions, fill->notify);
+    read_model_writer_init(&writer, projection, fill->names, fill->partitions,
+                           fill->notify);
     if (batch->count > 0)
         status = leave_known(batch, &left, diag);
     if (status == STATUS_OK)
-        status = read_model_switch_filled(batch->db, fill->catalog, projection,
+        status = read_model_switch_filled(batch->db, projection,
                                           batch->from.through, through,
                                           batch->last, now, diag);
     if (status == STATUS_OK)
@@ -148,13 +147,12 @@ static enum status run(struct batch *batch, bool *more, struct diag *diag)
 {
     const struct read_model_fill *fill = batch->fill;
     const char *projection = fill->declaration->name;
-    enum status status = read_model_switch_lock(batch->db, fill->catalog,
-                                                projection, diag);
+    enum status status = read_model_switch_lock(batch->db, projection, diag);
 
     *more = false;
     if (status == STATUS_OK)
-        status = read_model_switch_read(batch->db, fill->catalog, projection,
-                                        &batch->arena, &batch->from, diag);
+        status = read_model_switch_read(batch->db, projection, &batch->arena,
+                                        &batch->from, diag);
     if (status != STATUS_OK || !batch->from.on || batch->from.filled)
         return status;
     status = read_rows(batch, diag);

@@ -8,14 +8,13 @@
 #define HOST_MODEL_PROJECTION_READ_MODEL_FILL_H
 
 #include "base/clock.h"
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "model/declaration.h"
 #include "store/schema/names.h"
 
 struct read_model_fill {
     const struct declaration *declaration; /* the keyed projection */
     const struct names *names;
-    const struct catalog *catalog;
     const struct clock *clock;
     int partitions;
     bool notify;

@@ -65,7 +65,7 @@ static enum status read_keys(struct batch *b, struct diag *diag)
         s->names->table[TABLE_EPOCHS],
         s->names->table[TABLE_READ_MODEL_RECORDS]);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
-    status = db_rows_each(s->db, &sql, params, 3, take_key, b, diag);
+    status = db_rows_each(s->db, DB_BIND_ALL(&sql, params), take_key, b, diag);
     buffer_free(&text);
     return status;
 }
@@ -136,15 +136,16 @@ static enum status compare(struct batch *b, struct diag *diag)
         &text, " WHERE read_model_id > ?1 AND read_model_id <= ?2 ORDER BY 1");
     sql = db_sql_make(buffer_text(&text), DB_HOST);
     sql.large = true;
-    status = db_rows_each(s->db, &sql, params + 1, 2, take_row, b, diag);
+    status = db_rows_each(s->db, DB_BIND_N(&sql, params + 1, 2), take_row, b,
+                          diag);
     buffer_free(&text);
     if (status != STATUS_OK)
         return status;
     b->bytes = 0;
     params[2] = db_text_value(b->entries[b->count - 1].message.key);
-    sql = *catalog_sql(s->catalog, SQL_READ_MODEL_LATEST);
+    sql = *db_sql_of(s->db, SQL_READ_MODEL_LATEST);
     sql.large = true;
-    return db_rows_each(s->db, &sql, params, 3, take_latest, b, diag);
+    return db_rows_each(s->db, DB_BIND_ALL(&sql, params), take_latest, b, diag);
 }
 
 /* Writes the epoch rows. For a row without an epoch, an in-place rebuild would
@@ -174,11 +175,10 @@ static enum status write_epochs(const struct batch *b, struct diag *diag)
         values[n++] = db_integer(0);
     }
     if (ngone > 0) {
-        const struct db_value params[] = {db_string(s->projection),
-                                          db_texts(gone, ngone)};
-
-        status = db_queue(s->db, catalog_sql(s->catalog, SQL_EPOCHS_DELETE),
-                          params, 2, DB_ANY_ROWS, -1, diag);
+        status = db_write(
+            s->db,
+            SQL(EPOCHS_DELETE, db_string(s->projection), db_texts(gone, ngone)),
+            diag);
     }
     if (status == STATUS_OK && n > 0)
         status = db_queue_bulk(s->db, DB_INSERT, &table, values, n / 3, -1,
@@ -231,8 +231,8 @@ enum status read_model_sync(struct shadow *s,
 {
     struct batch b = {.shadow = s, .arena = &s->arena};
     struct read_model_switch topic;
-    enum status status = read_model_switch_read(
-        s->db, s->catalog, s->projection, b.arena, &topic, diag);
+    enum status status = read_model_switch_read(s->db, s->projection, b.arena,
+                                                &topic, diag);
 
     b.entries = arena_alloc(b.arena,
                             SIZE(SYNC_BATCH_KEYS) * sizeof(*b.entries));

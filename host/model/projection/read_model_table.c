@@ -54,8 +54,7 @@ static enum db_type field_db_type(enum field_type type)
 
 void read_model_table_init(struct read_model_table *table,
                            const struct declaration *declaration,
-                           const struct names *names,
-                           const struct catalog *catalog)
+                           const struct names *names)
 {
     const char *name = declaration->table;
     const char *epochs = names->table[TABLE_EPOCHS];
@@ -87,10 +86,6 @@ void read_model_table_init(struct read_model_table *table,
     c[0] = (struct db_column){"projection", DB_TEXT, DB_KEY};
     c[1] = (struct db_column){"read_model_key", DB_TEXT, DB_KEY};
     c[2] = (struct db_column){"epoch", DB_INT64, DB_SET};
-    table->epochs_delete = catalog_sql(catalog, SQL_EPOCHS_DELETE);
-    table->epochs_read = catalog_sql(catalog, SQL_EPOCHS_READ);
-    table->epochs_stale = catalog_sql(catalog, SQL_EPOCHS_STALE);
-    table->epochs_held = catalog_sql(catalog, SQL_EPOCHS_STALE_HELD);
 }
 
 void read_model_table_free(struct read_model_table *table)
@@ -224,7 +219,7 @@ enum status read_model_table_some(const struct read_model_table *table,
     buffer_printf(&text, " LIMIT %zu", limit);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
     sql.large = true;
-    status = db_rows_each(db, &sql, NULL, 0, give_row, &some, diag);
+    status = db_rows_each(db, DB_BIND(&sql), give_row, &some, diag);
     arena_free(&some.arena);
     buffer_free(&text);
     return status;
@@ -374,10 +369,10 @@ enum status read_model_table_forget(const struct read_model_table *table,
                                     struct db *db, const struct text *keys,
                                     size_t count, struct diag *diag)
 {
-    const struct db_value params[] = {db_text_value(table->projection),
-                                      db_texts(keys, count)};
-
-    return db_queue(db, table->epochs_delete, params, 2, DB_ANY_ROWS, 0, diag);
+    return db_queue(db,
+                    SQL(EPOCHS_DELETE, db_text_value(table->projection),
+                        db_texts(keys, count)),
+                    DB_ANY_ROWS, 0, diag);
 }
 
 /* Moves the rebuilt stale rows to the current epoch. */
@@ -467,12 +462,13 @@ enum status read_model_table_epochs(const struct read_model_table *table,
                                     size_t count, read_model_epoch_fn fn,
                                     void *arg, struct diag *diag)
 {
-    const struct db_value params[] = {db_text_value(table->projection),
-                                      db_texts(keys, count)};
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(db, table->epochs_read, params, 2, &rows,
-                                  diag);
+    enum status status = db_query(db,
+                                  SQL(EPOCHS_READ,
+                                      db_text_value(table->projection),
+                                      db_texts(keys, count)),
+                                  &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -500,8 +496,10 @@ enum status read_model_table_stale(const struct read_model_table *table,
     struct db_rows *rows;
     bool more = false;
     enum status status = db_query(
-        db, held ? table->epochs_held : table->epochs_stale, params,
-        held ? 6 : 4, &rows, diag);
+        db,
+        DB_BIND_N(held ? SQL_EPOCHS_STALE_HELD : SQL_EPOCHS_STALE, params,
+                  held ? 6 : 4),
+        &rows, diag);
 
     *count = 0;
     if (status != STATUS_OK)

@@ -24,12 +24,8 @@ struct read_model_table {
     struct db_table insert;
     struct read_model_update *updates; /* one per set of changed fields */
     struct db_table remove;
-    struct db_table epoch; /* upserted: a dropped table may leave epoch rows */
-    const struct db_sql *epochs_delete;
-    const struct db_sql *epochs_read;
-    const struct db_sql *epochs_stale;
-    const struct db_sql *epochs_held; /* stale epochs of undelivered messages */
-    struct text projection;           /* the projection's name */
+    struct db_table epoch;  /* upserted: a dropped table may leave epoch rows */
+    struct text projection; /* the projection's name */
 };
 
 /** One read model to write. */
@@ -55,8 +51,7 @@ enum read_model_write {
 
 void read_model_table_init(struct read_model_table *table,
                            const struct declaration *declaration,
-                           const struct names *names,
-                           const struct catalog *catalog);
+                           const struct names *names);
 void read_model_table_free(struct read_model_table *table);
 
 /** Receives a row's key, message_id, state and fields, valid during the call.

@@ -35,7 +35,7 @@ static enum status read_opaque(struct sql_projection *p, struct db *db,
     enum status status = STATUS_OK;
 
     if (p->opaque_names != NULL)
-        status = db_rows_each(db, p->opaque_names, NULL, 0, take_opaque,
+        status = db_rows_each(db, DB_BIND(p->opaque_names), take_opaque,
                               &p->redirect, diag);
     if (status == STATUS_OK)
         p->opaque_names = NULL;
@@ -264,12 +264,11 @@ struct sql_projection *sql_projection_new(const struct declaration *declaration,
 }
 
 const struct sql_redirect *sql_projection_isolate(struct sql_projection *p,
-                                                  struct db *db,
-                                                  const struct catalog *catalog)
+                                                  struct db *db)
 {
     sql_redirect_init(&p->redirect, db_dialect(db), p->declaration->tables_sql,
                       p->declaration->suffix);
-    p->opaque_names = catalog_sql(catalog, SQL_OPAQUE_NAMES);
+    p->opaque_names = db_sql_of(db, SQL_OPAQUE_NAMES);
     handler_sql_redirect(p->sql, &p->redirect);
     return &p->redirect;
 }

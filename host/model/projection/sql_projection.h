@@ -6,7 +6,7 @@
 #ifndef HOST_MODEL_PROJECTION_SQL_PROJECTION_H
 #define HOST_MODEL_PROJECTION_SQL_PROJECTION_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "engine/core/applier.h"
 #include "model/handler.h"
 #include "model/sql/sql_redirect.h"
@@ -24,8 +24,7 @@ struct sql_projection *sql_projection_new(const struct declaration *declaration,
  * suffix. SQL that could reach other data halts the consumer. The result lives
  * as long as the projection. */
 const struct sql_redirect *
-sql_projection_isolate(struct sql_projection *projection, struct db *db,
-                       const struct catalog *catalog);
+sql_projection_isolate(struct sql_projection *projection, struct db *db);
 void sql_projection_free(struct sql_projection *projection);
 struct applier sql_projection_applier(struct sql_projection *projection);
 struct handler_sql *sql_projection_sql(struct sql_projection *projection);

@@ -243,13 +243,11 @@ static enum status find_known(const struct outbox *outbox,
 
     if (count == 0)
         return STATUS_OK;
-    status = db_rows_each(outbox->db,
-                          catalog_sql(outbox->catalog, SQL_OUTBOX_KNOWN),
-                          &param, 1, take_known, staging, diag);
+    status = db_rows_each(outbox->db, SQL(OUTBOX_KNOWN, param), take_known,
+                          staging, diag);
     if (status == STATUS_OK && staging->delays)
-        status = db_rows_each(
-            outbox->db, catalog_sql(outbox->catalog, SQL_OUTBOX_DELAY_KNOWN),
-            &param, 1, take_known, staging, diag);
+        status = db_rows_each(outbox->db, SQL(OUTBOX_DELAY_KNOWN, param),
+                              take_known, staging, diag);
     if (status == STATUS_OK)
         status = find_twins(staging, diag);
     return status == STATUS_OK ? find_missing(staging, diag) : status;
@@ -397,8 +395,7 @@ static enum status resend(const struct outbox *outbox,
     params[0] = db_texts(routes, count);
     params[1] = db_texts(ids, count);
     params[2] = db_timestamp(now_us);
-    return db_queue(outbox->db, catalog_sql(outbox->catalog, SQL_OUTBOX_RESEND),
-                    params, 3, DB_ANY_ROWS, -1, diag);
+    return db_write(outbox->db, DB_BIND_N(SQL_OUTBOX_RESEND, params, 3), diag);
 }
 
 enum status outbox_stage(const struct outbox *outbox,

@@ -11,7 +11,6 @@
 #include "base/arena.h"
 #include "base/log.h"
 #include "base/uuid.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "model/outgoing.h"
 #include "model/publish/hlc.h"
@@ -20,7 +19,6 @@
 /** The context for staging messages. */
 struct outbox {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     struct uuid_source *ids;
     /** NULL while the relay is off: rows are staged for another relay, without
@@ -65,15 +63,5 @@ static inline struct db_value outbox_uuid(const struct uuid *id)
 /** A time as any program may have stored it, or 0. Text without a zone is UTC,
  * and an integer is in seconds or, if too large for that, in milliseconds. */
 int64_t outbox_time(struct db_rows *row, size_t column);
-
-/** Commits if `status` is OK, and rolls back otherwise. */
-static inline enum status outbox_commit(struct db *db, enum status status,
-                                        struct diag *diag)
-{
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
-}
 
 #endif

@@ -123,9 +123,8 @@ enum status outbox_delay_first(const struct outbox *outbox, int64_t *due_at,
                                struct diag *diag)
 {
     *due_at = INT64_MAX;
-    return db_rows_each(outbox->db,
-                        catalog_sql(outbox->catalog, SQL_OUTBOX_DELAY_FIRST),
-                        NULL, 0, take_time, due_at, diag);
+    return db_rows_each(outbox->db, SQL(OUTBOX_DELAY_FIRST), take_time, due_at,
+                        diag);
 }
 
 struct release {
@@ -199,8 +198,6 @@ static enum status stage(const struct outbox *outbox, struct release *r,
 enum status outbox_delay_release(const struct outbox *outbox, int64_t now,
                                  bool notify, struct diag *diag)
 {
-    const struct db_value params[] = {db_timestamp(now),
-                                      db_integer(SIZE(DELAYED_RELEASE_ROWS))};
     struct release r = {.count = 0};
     enum status status = db_begin(outbox->db, diag);
 
@@ -208,16 +205,17 @@ enum status outbox_delay_release(const struct outbox *outbox, int64_t now,
                              SIZE(DELAYED_RELEASE_ROWS) * sizeof(*r.messages));
     r.ids = arena_alloc(&r.arena, SIZE(DELAYED_RELEASE_ROWS) * sizeof(*r.ids));
     if (status == STATUS_OK)
-        status = db_rows_each(
-            outbox->db, catalog_sql(outbox->catalog, SQL_OUTBOX_DELAY_DUE),
-            params, 2, take_due, &r, diag);
+        status = db_rows_each(outbox->db,
+                              SQL(OUTBOX_DELAY_DUE, db_timestamp(now),
+                                  db_integer(SIZE(DELAYED_RELEASE_ROWS))),
+                              take_due, &r, diag);
     if (status == STATUS_OK && r.count > 0)
         status = stage(outbox, &r, now, diag);
     if (status == STATUS_OK)
         status = queue(outbox, DB_DELETE, r.ids, r.count, &r.arena, diag);
     if (status == STATUS_OK && notify && r.count > 0)
-        status = notify_send(outbox->db, outbox->catalog, diag);
-    status = outbox_commit(outbox->db, status, diag);
+        status = notify_send(outbox->db, diag);
+    status = db_end(outbox->db, status, diag);
     arena_free(&r.arena);
     if (status == STATUS_UNIQUE)
         status = diag->status = STATUS_CONFLICT;
@@ -232,5 +230,5 @@ enum status outbox_delay_delete(const struct outbox *outbox,
 
     if (status == STATUS_OK)
         status = queue(outbox, DB_DELETE, ids, count, arena, diag);
-    return outbox_commit(outbox->db, status, diag);
+    return db_end(outbox->db, status, diag);
 }

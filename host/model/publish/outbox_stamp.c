@@ -23,9 +23,8 @@ static enum status take_highest(void *arg, struct db_rows *row,
 
 enum status outbox_stamp_queue(const struct outbox *outbox, struct diag *diag)
 {
-    return db_queue_query(outbox->db,
-                          catalog_sql(outbox->catalog, SQL_HLC_READ), NULL, 0,
-                          take_highest, outbox->hlc, -1, diag);
+    return db_queue_query(outbox->db, SQL(HLC_READ), take_highest, outbox->hlc,
+                          -1, diag);
 }
 
 enum status outbox_stamp_begin(const struct outbox *outbox,
@@ -67,17 +66,14 @@ enum status outbox_stamp_end(const struct outbox *outbox,
     }
     params[0] = db_texts(ids, cancelled);
     if (cancelled > 0)
-        status = db_queue(outbox->db,
-                          catalog_sql(outbox->catalog, SQL_OUTBOX_CANCEL),
-                          params, 1, DB_ANY_ROWS, -1, diag);
+        status = db_write(outbox->db, SQL(OUTBOX_CANCEL, params[0]), diag);
     if (status != STATUS_OK)
         return status;
     snprintf(text, sizeof(text), "moontide-%d",
              system_process_id() % NODE_KEYS);
     params[0] = db_string(text);
     params[1] = db_integer(outbox->hlc->last);
-    return db_queue(outbox->db, catalog_sql(outbox->catalog, SQL_HLC_ADVANCE),
-                    params, 2, DB_ANY_ROWS, -1, diag);
+    return db_write(outbox->db, DB_BIND_N(SQL_HLC_ADVANCE, params, 2), diag);
 }
 
 int64_t outbox_stamp_resends(struct text metadata)

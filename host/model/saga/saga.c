@@ -29,10 +29,8 @@ static enum status check_steps(struct saga_batch *b, struct db *db,
                                struct diag *diag)
 {
     const struct declaration *d = b->options.declaration;
-    struct saga_declared steps = {.db = db,
-                                  .catalog = b->options.catalog,
-                                  .names = b->options.names,
-                                  .declaration = d};
+    struct saga_declared steps = {
+        .db = db, .names = b->options.names, .declaration = d};
     enum status status = saga_declared_inspect(&steps, diag);
 
     if (status == STATUS_OK && steps.missing.len > 0)
@@ -49,13 +47,12 @@ static enum status check_steps(struct saga_batch *b, struct db *db,
 static enum status saga_fits(void *self, struct db *db, struct diag *diag)
 {
     struct saga *s = self;
-    enum status status = saga_table_check(
-        db, s->batch.options.catalog, s->batch.options.names,
-        declaration_of(s)->name, &s->batch.revised, diag);
+    enum status status = saga_table_check(db, s->batch.options.names,
+                                          declaration_of(s)->name,
+                                          &s->batch.revised, diag);
 
     if (status == STATUS_OK)
-        status = saga_association_store_check(db, s->batch.options.catalog,
-                                              declaration_of(s), diag);
+        status = saga_association_store_check(db, declaration_of(s), diag);
     return status == STATUS_OK ? check_steps(&s->batch, db, diag) : status;
 }
 

@@ -2,6 +2,7 @@
 
 #include "engine/batch/rival.h"
 #include "model/saga/saga_batch.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 enum { COLUMNS = 8 };
@@ -103,12 +104,10 @@ static enum status read_from(struct saga_batch *b, struct db *db, size_t first,
         values[i] = all->items[first + i].value;
     return db_rows_each(
         db,
-        catalog_sql(catalog_variant(b->options.catalog, text_of(type)),
-                    SQL_SAGA_ASSOCIATIONS_LOAD),
-        (struct db_value[]){db_string(type),
-                            db_text_value(reading.declared->stored_as),
-                            db_texts(values, count)},
-        3, take_row, &reading, diag);
+        DB_BIND(saga_table_sql(db, text_of(type), SQL_SAGA_ASSOCIATIONS_LOAD),
+                db_string(type), db_text_value(reading.declared->stored_as),
+                db_texts(values, count)),
+        take_row, &reading, diag);
 }
 
 static bool has_prefix(struct text alias, struct text prefix)

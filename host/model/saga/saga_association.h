@@ -11,7 +11,7 @@
 #define HOST_MODEL_SAGA_SAGA_ASSOCIATION_H
 
 #include "base/map.h"
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "engine/core/applier.h"
 #include "model/handler.h"
 #include "store/schema/names.h"

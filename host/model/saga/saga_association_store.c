@@ -1,5 +1,6 @@
 #include "model/saga/saga_association_store.h"
 
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 static enum status refuse_row(void *arg, struct db_rows *row, struct diag *diag)
@@ -23,7 +24,6 @@ static enum status refuse_row(void *arg, struct db_rows *row, struct diag *diag)
 }
 
 enum status saga_association_store_check(struct db *db,
-                                         const struct catalog *catalog,
                                          const struct declaration *d,
                                          struct diag *diag)
 {
@@ -38,11 +38,10 @@ enum status saga_association_store_check(struct db *db,
         names[i] = d->associations[i].stored_as;
     status = db_rows_each(
         db,
-        catalog_sql(catalog_variant(catalog, text_of(d->name)),
-                    SQL_SAGA_ASSOCIATIONS_UNDECLARED),
-        (struct db_value[]){db_string(d->name),
-                            db_texts(names, d->nassociations)},
-        2, refuse_row, (void *)d, diag);
+        DB_BIND(saga_table_sql(db, text_of(d->name),
+                               SQL_SAGA_ASSOCIATIONS_UNDECLARED),
+                db_string(d->name), db_texts(names, d->nassociations)),
+        refuse_row, (void *)d, diag);
     arena_free(&arena);
     return status;
 }
@@ -67,7 +66,6 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 }
 
 enum status saga_association_store_list(struct db *db,
-                                        const struct catalog *catalog,
                                         const struct uuid *instance,
                                         size_t limit, struct arena *arena,
                                         struct saga_association_list *list,
@@ -79,8 +77,8 @@ enum status saga_association_store_list(struct db *db,
     *list = (struct saga_association_list){.count = 0};
     uuid_format(instance, id);
     return db_rows_each(
-        db, catalog_sql(catalog, SQL_SAGA_ASSOCIATIONS_OF),
-        (struct db_value[]){db_string(id), db_integer((int64_t)limit)}, 2,
+        db,
+        SQL(SAGA_ASSOCIATIONS_OF, db_string(id), db_integer((int64_t)limit)),
         take_row, &listing, diag);
 }
 
@@ -98,19 +96,17 @@ static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status saga_association_store_find(struct db *db,
-                                        const struct catalog *catalog,
-                                        const char *saga_type, struct text name,
-                                        struct text value, struct arena *arena,
+enum status saga_association_store_find(struct db *db, const char *saga_type,
+                                        struct text name, struct text value,
+                                        struct arena *arena,
                                         const char **saga_id, struct diag *diag)
 {
     struct finding finding = {arena, saga_id};
 
-    return db_rows_each(
-        db,
-        catalog_sql(catalog_variant(catalog, text_of(saga_type)),
-                    SQL_SAGA_ASSOCIATIONS_LOAD),
-        (struct db_value[]){db_string(saga_type), db_text_value(name),
-                            db_texts(&value, 1)},
-        3, take_id, &finding, diag);
+    return db_rows_each(db,
+                        DB_BIND(saga_table_sql(db, text_of(saga_type),
+                                               SQL_SAGA_ASSOCIATIONS_LOAD),
+                                db_string(saga_type), db_text_value(name),
+                                db_texts(&value, 1)),
+                        take_id, &finding, diag);
 }

@@ -6,7 +6,7 @@
 #define HOST_MODEL_SAGA_SAGA_ASSOCIATION_STORE_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "model/declaration.h"
 #include "store/schema/names.h"
 
@@ -24,14 +24,12 @@ struct saga_association_list {
  * use, or was renamed without its associations. Events would then no longer
  * find their sagas. */
 enum status saga_association_store_check(struct db *db,
-                                         const struct catalog *catalog,
                                          const struct declaration *declaration,
                                          struct diag *diag) MUST_CHECK;
 
 /** Lists the first `limit` associations of an instance, in `arena`. The table
  * must exist. */
 enum status saga_association_store_list(struct db *db,
-                                        const struct catalog *catalog,
                                         const struct uuid *instance,
                                         size_t limit, struct arena *arena,
                                         struct saga_association_list *list,
@@ -39,10 +37,9 @@ enum status saga_association_store_list(struct db *db,
 
 /** Sets *saga_id, in `arena`, if a saga has or had the value. The table must
  * exist. */
-enum status saga_association_store_find(struct db *db,
-                                        const struct catalog *catalog,
-                                        const char *saga_type, struct text name,
-                                        struct text value, struct arena *arena,
+enum status saga_association_store_find(struct db *db, const char *saga_type,
+                                        struct text name, struct text value,
+                                        struct arena *arena,
                                         const char **saga_id,
                                         struct diag *diag) MUST_CHECK;
 

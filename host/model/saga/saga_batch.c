@@ -19,14 +19,13 @@ void saga_batch_init(struct saga_batch *batch,
         .options = *options,
         .revised = options->declaration->state_revision > 0};
     saga_instances_init(&batch->instances, options->declaration->name,
-                        options->names, options->catalog);
+                        options->names);
     saga_step_store_init(&batch->steps, options->declaration->name,
-                         options->names, options->catalog);
+                         options->names);
     batch->effects = effects_new(&options->effects);
     batch->deadlines = saga_deadlines_new(&(struct saga_deadlines_options){
         .saga_type = options->declaration->name,
         .db = options->db,
-        .catalog = options->catalog,
         .names = options->names,
         .ids = options->ids,
         .clock = options->clock,
@@ -66,8 +65,8 @@ enum status saga_batch_open_state(struct saga_batch *b, struct diag *diag)
     enum status status = STATUS_OK;
 
     if (b->state.db == NULL)
-        status = state_table_open(&b->state, b->options.db, b->options.catalog,
-                                  b->options.names, diag);
+        status = state_table_open(&b->state, b->options.db, b->options.names,
+                                  diag);
     if (status != STATUS_OK)
         b->state.db = NULL;
     return status;

@@ -1,6 +1,7 @@
 #include "model/saga/saga_correlation.h"
 
 #include "base/json_member.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 #define MEMBER "correlation_id"
@@ -93,11 +94,10 @@ enum status saga_correlation_load(struct saga_batch *b, struct db *db,
             continue;
         status = db_rows_each(
             db,
-            catalog_sql(catalog_variant(b->options.catalog, text_of(d->name)),
-                        SQL_SAGA_STEPS_CORRELATION),
-            (struct db_value[]){db_string(d->name),
-                                db_text_value(s->row.saga_id)},
-            2, take_id, &(struct recovery){s, &b->arena}, diag);
+            DB_BIND(saga_table_sql(db, text_of(d->name),
+                                   SQL_SAGA_STEPS_CORRELATION),
+                    db_string(d->name), db_text_value(s->row.saga_id)),
+            take_id, &(struct recovery){s, &b->arena}, diag);
     }
     return status;
 }

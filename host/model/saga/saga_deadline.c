@@ -341,40 +341,35 @@ static enum status queue_set(struct saga_deadlines *d, struct db *db,
     return db_queue_bulk(db, DB_UPSERT, table, values, folded->nset, -1, diag);
 }
 
-static enum status queue_fired(const struct saga_deadlines *d, struct db *db,
-                               const struct folded *folded, struct diag *diag)
+static enum status queue_fired(struct db *db, const struct folded *folded,
+                               struct diag *diag)
 {
-    const struct db_value params[] = {db_texts(folded->fired, folded->nfired)};
-
-    return db_queue(db, catalog_sql(d->options.catalog, SQL_DEADLINE_FIRED),
-                    params, 1, (int64_t)folded->nfired, -1, diag);
+    return db_queue(
+        db, SQL(DEADLINE_FIRED, db_texts(folded->fired, folded->nfired)),
+        (int64_t)folded->nfired, -1, diag);
 }
 
 static enum status queue_cancelled(const struct saga_deadlines *d,
                                    struct db *db, const struct folded *folded,
                                    struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(d->options.saga_type),
-        db_texts(folded->cancelled_of, folded->ncancelled),
-        db_texts(folded->cancelled, folded->ncancelled)};
-
-    return db_queue(db, catalog_sql(d->options.catalog, SQL_DEADLINE_CANCEL),
-                    params, 3, DB_ANY_ROWS, -1, diag);
+    return db_write(db,
+                    SQL(DEADLINE_CANCEL, db_string(d->options.saga_type),
+                        db_texts(folded->cancelled_of, folded->ncancelled),
+                        db_texts(folded->cancelled, folded->ncancelled)),
+                    diag);
 }
 
-enum status saga_deadlines_delete(struct db *db, const struct catalog *catalog,
-                                  const char *saga_type,
+enum status saga_deadlines_delete(struct db *db, const char *saga_type,
                                   const struct text *saga_ids, size_t count,
                                   struct diag *diag)
 {
-    const struct db_value params[] = {db_string(saga_type),
-                                      db_texts(saga_ids, count)};
-
     if (count == 0)
         return STATUS_OK;
-    return db_queue(db, catalog_sql(catalog, SQL_DEADLINE_CLEAR), params, 2,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(
+        db,
+        SQL(DEADLINE_CLEAR, db_string(saga_type), db_texts(saga_ids, count)),
+        diag);
 }
 
 /* Fired rows are deleted by id first, before a row of the same name is
@@ -389,10 +384,9 @@ enum status saga_deadlines_send(struct saga_deadlines *d, struct db *db,
         return STATUS_OK;
     fold(d, &folded);
     if (folded.nfired > 0)
-        status = queue_fired(d, db, &folded, diag);
+        status = queue_fired(db, &folded, diag);
     if (status == STATUS_OK)
-        status = saga_deadlines_delete(db, d->options.catalog,
-                                       d->options.saga_type, folded.cleared,
+        status = saga_deadlines_delete(db, d->options.saga_type, folded.cleared,
                                        folded.ncleared, diag);
     if (status == STATUS_OK && folded.ncancelled > 0)
         status = queue_cancelled(d, db, &folded, diag);

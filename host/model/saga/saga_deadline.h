@@ -18,7 +18,6 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/uuid.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "store/schema/names.h"
 
@@ -28,7 +27,6 @@ struct saga_deadlines; /* model/saga/saga_deadline.c */
 struct saga_deadlines_options {
     const char *saga_type; /* the consumer's name */
     struct db *db;         /* supplies the clock; see engine/rows/deadline.h */
-    const struct catalog *catalog;
     const struct names *names;
     struct uuid_source *ids;
     const struct clock *clock;
@@ -109,8 +107,7 @@ int64_t saga_deadlines_earliest(struct saga_deadlines *deadlines);
  * Queues the deletion of all deadlines of some sagas. Use it in a transaction
  * that deletes instances outside a batch.
  */
-enum status saga_deadlines_delete(struct db *db, const struct catalog *catalog,
-                                  const char *saga_type,
+enum status saga_deadlines_delete(struct db *db, const char *saga_type,
                                   const struct text *saga_ids, size_t count,
                                   struct diag *diag) MUST_CHECK;
 

@@ -4,6 +4,7 @@
 #include "base/digest.h"
 #include "base/json.h"
 #include "model/manifest_kind.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 #include "store/schema/state_table.h"
 
@@ -79,8 +80,7 @@ static enum status take_need(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status saga_declared_needs(struct db *db, const struct catalog *catalog,
-                                const struct declaration *d,
+enum status saga_declared_needs(struct db *db, const struct declaration *d,
                                 struct arena *arena, struct saga_need **needs,
                                 size_t *count, struct diag *diag)
 {
@@ -97,11 +97,10 @@ enum status saga_declared_needs(struct db *db, const struct catalog *catalog,
     }
     status = db_rows_each(
         db,
-        catalog_sql(catalog_variant(catalog, text_of(d->name)),
-                    SQL_SAGA_STEPS_UNDECLARED),
-        (struct db_value[]){db_string(d->name), db_texts(names, d->nsteps),
-                            db_texts(undone, nundone)},
-        3, take_need, &list, diag);
+        DB_BIND(saga_table_sql(db, text_of(d->name), SQL_SAGA_STEPS_UNDECLARED),
+                db_string(d->name), db_texts(names, d->nsteps),
+                db_texts(undone, nundone)),
+        take_need, &list, diag);
     *needs = list.items;
     *count = list.count;
     return status;
@@ -146,10 +145,10 @@ enum status saga_declared_inspect(struct saga_declared *s, struct diag *diag)
 
     if (s->declaration->kind != DECLARATION_SAGA)
         return STATUS_OK;
-    status = saga_declared_needs(s->db, s->catalog, s->declaration, &arena,
-                                 &needs, &count, diag);
+    status = saga_declared_needs(s->db, s->declaration, &arena, &needs, &count,
+                                 diag);
     if (status == STATUS_OK && count > 0)
-        status = state_table_open(&state, s->db, s->catalog, s->names, diag);
+        status = state_table_open(&state, s->db, s->names, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const char *entry;
 
@@ -198,8 +197,7 @@ bool saga_declared_has_deadline(const struct declaration *d, struct text name)
     return false;
 }
 
-enum status saga_declared_deadline(struct db *db, const struct catalog *catalog,
-                                   const struct declaration *d,
+enum status saga_declared_deadline(struct db *db, const struct declaration *d,
                                    struct text name, struct diag *diag)
 {
     const struct db_value params[] = {db_string(d->name), db_text_value(name),
@@ -209,8 +207,8 @@ enum status saga_declared_deadline(struct db *db, const struct catalog *catalog,
     enum status status = STATUS_OK;
 
     if (!saga_declared_has_deadline(d, name))
-        status = db_query_int64(db, catalog_sql(catalog, SQL_DEADLINE_NAMED),
-                                params, 3, &count, &found, diag);
+        status = db_query_int64(db, DB_BIND_ALL(SQL_DEADLINE_NAMED, params),
+                                &count, &found, diag);
     if (status != STATUS_OK || count == 0)
         return status;
     return diag_set(

@@ -10,7 +10,6 @@
 #ifndef HOST_MODEL_SAGA_SAGA_DECLARED_H
 #define HOST_MODEL_SAGA_SAGA_DECLARED_H
 
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "model/declaration.h"
 #include "model/saga/saga_steps.h"
@@ -33,7 +32,7 @@ struct saga_need {
 
 /** Lists the steps that the declaration lacks and that await a reply or may
  * need compensation, in one round trip. The list lives in `arena`. */
-enum status saga_declared_needs(struct db *db, const struct catalog *catalog,
+enum status saga_declared_needs(struct db *db,
                                 const struct declaration *declaration,
                                 struct arena *arena, struct saga_need **needs,
                                 size_t *count, struct diag *diag) MUST_CHECK;
@@ -41,7 +40,6 @@ enum status saga_declared_needs(struct db *db, const struct catalog *catalog,
 /** The caller sets the members before `missing`, and zeroes the rest. */
 struct saga_declared {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     const struct declaration *declaration;
     bool suspends; /* a rollback is about to suspend the removable steps */
@@ -77,7 +75,7 @@ bool saga_declared_has_deadline(const struct declaration *declaration,
 
 /** REFUSED if deadlines with this name are waiting, and the declaration has no
  * handler for them. Runs in the caller's transaction. */
-enum status saga_declared_deadline(struct db *db, const struct catalog *catalog,
+enum status saga_declared_deadline(struct db *db,
                                    const struct declaration *declaration,
                                    struct text name,
                                    struct diag *diag) MUST_CHECK;

@@ -3,6 +3,7 @@
 #include "engine/operate/operate_deadlines.h"
 #include "model/saga/saga_deadline.h"
 #include "model/saga/saga_step_store.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 #include "store/schema/schema.h"
 
@@ -21,7 +22,6 @@ static const struct db_column REMOVE[COLUMNS] = {
 /* Uses one statement for each group of consecutive rows of the same saga
  * type. */
 static enum status delete_deadlines(struct db *db,
-                                    const struct catalog *catalog,
                                     const struct saga_deleted *rows,
                                     size_t count, struct arena *arena,
                                     struct diag *diag)
@@ -35,8 +35,7 @@ static enum status delete_deadlines(struct db *db,
 
         for (; at < count && strcmp(rows[at].saga_type, type) == 0; at++)
             ids[at] = rows[at].saga_id;
-        status = saga_deadlines_delete(db, catalog, type, ids + first,
-                                       at - first, diag);
+        status = saga_deadlines_delete(db, type, ids + first, at - first, diag);
     }
     return status;
 }
@@ -44,8 +43,7 @@ static enum status delete_deadlines(struct db *db,
 /* An application that does not use an optional table needs no privilege on it.
  * A row that outlives its saga is never used. */
 static enum status delete_optional(struct db *db, const struct names *names,
-                                   enum table_id table,
-                                   const struct db_sql *sql,
+                                   enum table_id table, enum sql_statement sql,
                                    const struct db_value *instances,
                                    struct diag *diag)
 {
@@ -56,15 +54,14 @@ static enum status delete_optional(struct db *db, const struct names *names,
         status = db_savepoint(db, diag);
     if (status != STATUS_OK || !exists)
         return status;
-    status = db_execute(db, sql, instances, 1, NULL, diag);
+    status = db_execute(db, DB_BIND_N(sql, instances, 1), NULL, diag);
     if (status == STATUS_PERMANENT)
         return db_rollback_to(db, diag);
     return status == STATUS_OK ? db_release(db, diag) : status;
 }
 
 /* Deletes the rows that refer to the instances by id. */
-static enum status delete_parts(struct db *db, const struct catalog *catalog,
-                                const struct names *names,
+static enum status delete_parts(struct db *db, const struct names *names,
                                 const struct saga_deleted *rows, size_t count,
                                 struct arena *arena, struct diag *diag)
 {
@@ -80,16 +77,13 @@ static enum status delete_parts(struct db *db, const struct catalog *catalog,
     }
     instances = db_texts(ids, count);
     status = delete_optional(db, names, TABLE_SAGA_ASSOCIATIONS,
-                             catalog_sql(catalog, SQL_SAGA_ASSOCIATIONS_DELETE),
-                             &instances, diag);
+                             SQL_SAGA_ASSOCIATIONS_DELETE, &instances, diag);
     if (status == STATUS_OK)
-        status = delete_optional(
-            db, names, TABLE_SAGA_REVISIONS,
-            catalog_sql(catalog, SQL_SAGA_REVISIONS_DELETE), &instances, diag);
+        status = delete_optional(db, names, TABLE_SAGA_REVISIONS,
+                                 SQL_SAGA_REVISIONS_DELETE, &instances, diag);
     if (status != STATUS_OK)
         return status;
-    return db_execute(db, catalog_sql(catalog, SQL_SAGA_STEPS_DELETE),
-                      &instances, 1, NULL, diag);
+    return db_execute(db, SQL(SAGA_STEPS_DELETE, instances), NULL, diag);
 }
 
 static enum status delete_instances(struct db *db, const char *name,
@@ -115,16 +109,15 @@ static enum status delete_instances(struct db *db, const char *name,
     return status == STATUS_OK ? db_flush(db, NULL, diag) : status;
 }
 
-enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
-                             const struct names *names, const char *table,
-                             const struct saga_deleted *rows, size_t count,
-                             struct arena *arena, struct diag *diag)
+enum status saga_delete_rows(struct db *db, const struct names *names,
+                             const char *table, const struct saga_deleted *rows,
+                             size_t count, struct arena *arena,
+                             struct diag *diag)
 {
-    enum status status = delete_deadlines(db, catalog, rows, count, arena,
-                                          diag);
+    enum status status = delete_deadlines(db, rows, count, arena, diag);
 
     if (status == STATUS_OK)
-        status = delete_parts(db, catalog, names, rows, count, arena, diag);
+        status = delete_parts(db, names, rows, count, arena, diag);
     if (status == STATUS_OK)
         status = delete_instances(db, table, rows, count, arena, diag);
     return status;
@@ -179,15 +172,14 @@ static enum status find(const struct operate_env *env,
                         struct arena *arena, struct found *found,
                         struct saga_deletion *deletion, struct diag *diag)
 {
-    const struct db_value params[] = {db_text_value(subject->saga_type),
-                                      db_text_value(subject->saga_id)};
     struct saga_steps steps = {.arena = arena};
     const struct saga_step_row *awaited;
     enum status status = db_rows_each(
         env->db,
-        catalog_sql(catalog_variant(env->catalog, subject->saga_type),
-                    SQL_SAGA_INSTANCE_LOCK),
-        params, 2, take_row, found, diag);
+        DB_BIND(
+            saga_table_sql(env->db, subject->saga_type, SQL_SAGA_INSTANCE_LOCK),
+            db_text_value(subject->saga_type), db_text_value(subject->saga_id)),
+        take_row, found, diag);
 
     if (status == STATUS_OK && !found->stored)
         status = diag_set(
@@ -196,7 +188,7 @@ static enum status find(const struct operate_env *env,
             "'; moontide sagas lists them",
             TEXT_ARGS(subject->saga_id), TEXT_ARGS(subject->saga_type));
     if (status == STATUS_OK)
-        status = saga_step_store_read(env->db, env->catalog, subject->saga_type,
+        status = saga_step_store_read(env->db, subject->saga_type,
                                       subject->saga_id, &steps, diag);
     if (status != STATUS_OK)
         return status;
@@ -231,7 +223,7 @@ static enum status delete_one(const struct operate_env *env,
                                          diag);
     if (status != STATUS_OK || env->selection.dry_run)
         return status;
-    status = saga_delete_rows(env->db, env->catalog, names,
+    status = saga_delete_rows(env->db, names,
                               names_saga_table(names, found.row.saga_type),
                               &found.row, 1, arena, diag);
     return status == STATUS_OK ? db_commit(env->db, NULL, diag) : status;
@@ -240,14 +232,14 @@ static enum status delete_one(const struct operate_env *env,
 int64_t saga_delete_count_staged(const struct operate_env *env,
                                  const struct saga_step_subject *subject)
 {
-    const struct db_value params[] = {db_text_value(subject->saga_type),
-                                      db_text_value(subject->saga_id)};
     struct diag ignored;
     int64_t count = 0;
     bool found;
-    enum status status = db_query_int64(
-        env->db, catalog_sql(env->catalog, SQL_SAGA_STAGED_COUNT), params, 2,
-        &count, &found, &ignored);
+    enum status status = db_query_int64(env->db,
+                                        SQL(SAGA_STAGED_COUNT,
+                                            db_text_value(subject->saga_type),
+                                            db_text_value(subject->saga_id)),
+                                        &count, &found, &ignored);
 
     return status == STATUS_OK ? count : -1;
 }

@@ -121,8 +121,7 @@ enum status saga_flow_save(struct saga_batch *b, struct db *db, int64_t tag,
         saga_alerts_log(b, slot);
         if (!slot->dirty || slot->steps == NULL)
             continue;
-        status = saga_fresh_withdraw(db, b->options.catalog, slot->steps, tag,
-                                     diag);
+        status = saga_fresh_withdraw(db, slot->steps, tag, diag);
         if (status != STATUS_OK)
             return status;
         owners[count++] = (struct saga_step_owner){slot->row.saga_id,
@@ -530,8 +529,8 @@ static enum status refresh(struct flow *f, bool force, struct failure *failure,
     const struct saga_step_row *row = saga_steps_awaited(f->steps);
     struct event_page page = {.count = 0};
     struct saga_fresh_former former;
-    enum status status = saga_fresh_inspect(options->db, options->catalog,
-                                            f->steps, &former, diag);
+    enum status status = saga_fresh_inspect(options->db, f->steps, &former,
+                                            diag);
 
     if (status != STATUS_OK)
         return status;
@@ -674,21 +673,19 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     return set_deadline(&f, false, row->deadline_at, diag);
 }
 
-enum status saga_flow_stop_timeouts(struct db *db,
-                                    const struct catalog *catalog,
-                                    const char *saga_type, struct text step,
-                                    const char *reason, struct diag *diag)
+enum status saga_flow_stop_timeouts(struct db *db, const char *saga_type,
+                                    struct text step, const char *reason,
+                                    struct diag *diag)
 {
     struct buffer start = BUFFER_EMPTY;
     enum status status;
 
     write_step(&start, step);
-    status = db_execute(db, catalog_sql(catalog, SQL_SAGA_STEP_TIMEOUTS_STOP),
-                        (struct db_value[]){db_string(saga_type),
-                                            db_text_value(buffer_text(&start)),
-                                            db_string(reason),
-                                            db_string("\"SENT\"}")},
-                        4, NULL, diag);
+    status = db_execute(db,
+                        SQL(SAGA_STEP_TIMEOUTS_STOP, db_string(saga_type),
+                            db_text_value(buffer_text(&start)),
+                            db_string(reason), db_string("\"SENT\"}")),
+                        NULL, diag);
     buffer_free(&start);
     return status;
 }

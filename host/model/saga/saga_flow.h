@@ -56,10 +56,8 @@ enum status saga_flow_deadline(struct saga_batch *batch, size_t slot,
 
 /** Turns the timeouts of a step's commands into dead letters, in the caller's
  * transaction. A reply still replaces such a deadline. */
-enum status saga_flow_stop_timeouts(struct db *db,
-                                    const struct catalog *catalog,
-                                    const char *saga_type, struct text step,
-                                    const char *reason,
+enum status saga_flow_stop_timeouts(struct db *db, const char *saga_type,
+                                    struct text step, const char *reason,
                                     struct diag *diag) MUST_CHECK;
 
 #endif

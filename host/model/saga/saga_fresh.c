@@ -27,8 +27,7 @@ static enum status take_former(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-enum status saga_fresh_inspect(struct db *db, const struct catalog *catalog,
-                               const struct saga_steps *steps,
+enum status saga_fresh_inspect(struct db *db, const struct saga_steps *steps,
                                struct saga_fresh_former *former,
                                struct diag *diag)
 {
@@ -40,17 +39,16 @@ enum status saga_fresh_inspect(struct db *db, const struct catalog *catalog,
     *former = (struct saga_fresh_former){.undelivered = is_local(steps, row)};
     if (former->undelivered)
         return STATUS_OK;
-    status = db_rows_each(db, catalog_sql(catalog, SQL_SAGA_STEP_STAGED), &id,
-                          1, take_former, former, diag);
+    status = db_rows_each(db, SQL(SAGA_STEP_STAGED, id), take_former, former,
+                          diag);
     /* A resend erases the traces of earlier attempts. */
     if ((row->has_compensation_id ? row->compensation_sends : row->sends) > 1)
         former->undelivered = false;
     return status;
 }
 
-enum status saga_fresh_withdraw(struct db *db, const struct catalog *catalog,
-                                const struct saga_steps *steps, int64_t tag,
-                                struct diag *diag)
+enum status saga_fresh_withdraw(struct db *db, const struct saga_steps *steps,
+                                int64_t tag, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
@@ -60,8 +58,8 @@ enum status saga_fresh_withdraw(struct db *db, const struct catalog *catalog,
         if (row->state == SAGA_STEP_REPLACED && row->changed &&
             !is_local(steps, row))
             status = db_queue(
-                db, catalog_sql(catalog, SQL_SAGA_STEP_WITHDRAW),
-                (struct db_value[]){db_uuid(*saga_step_message_id(row))}, 1,
+                db,
+                SQL(SAGA_STEP_WITHDRAW, db_uuid(*saga_step_message_id(row))),
                 DB_ANY_ROWS, tag, diag);
     }
     return status;

@@ -20,15 +20,13 @@ struct saga_fresh_former {
 };
 
 /** Inspects the awaited message, and locks it until the transaction ends. */
-enum status saga_fresh_inspect(struct db *db, const struct catalog *catalog,
-                               const struct saga_steps *steps,
+enum status saga_fresh_inspect(struct db *db, const struct saga_steps *steps,
                                struct saga_fresh_former *former,
                                struct diag *diag) MUST_CHECK;
 
 /** Queues the withdrawal of the messages that this batch has replaced. */
-enum status saga_fresh_withdraw(struct db *db, const struct catalog *catalog,
-                                const struct saga_steps *steps, int64_t tag,
-                                struct diag *diag) MUST_CHECK;
+enum status saga_fresh_withdraw(struct db *db, const struct saga_steps *steps,
+                                int64_t tag, struct diag *diag) MUST_CHECK;
 
 /**
  * Returns the id of the event that the awaited message was built from, given

@@ -1,6 +1,7 @@
 #include "model/saga/saga_instance.h"
 
 #include "model/cause.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 enum { INSERT_COLUMNS = 6, UPDATE_COLUMNS = 4, COMPLETE_COLUMNS = 5 };
@@ -27,8 +28,7 @@ static const struct db_column COMPLETE[COMPLETE_COLUMNS] = {
 };
 
 void saga_instances_init(struct saga_instances *instances,
-                         const char *saga_type, const struct names *names,
-                         const struct catalog *catalog)
+                         const char *saga_type, const struct names *names)
 {
     const char *name = names_saga_table(names, saga_type);
 
@@ -46,8 +46,6 @@ void saga_instances_init(struct saga_instances *instances,
                      .columns = COMPLETE,
                      .ncolumns = COMPLETE_COLUMNS,
                      .origin = DB_HOST},
-        .load = catalog_sql(catalog_variant(catalog, text_of(saga_type)),
-                            SQL_SAGA_INSTANCES_LOAD),
     };
 }
 
@@ -85,10 +83,12 @@ enum status saga_instances_load(const struct saga_instances *instances,
     }
     if (count == 0)
         return STATUS_OK;
-    return db_rows_each(db, instances->load,
-                        (struct db_value[]){db_text_value(instances->saga_type),
-                                            db_texts(ids, count)},
-                        2, take_row, &load, diag);
+    return db_rows_each(db,
+                        DB_BIND(saga_table_sql(db, instances->saga_type,
+                                               SQL_SAGA_INSTANCES_LOAD),
+                                db_text_value(instances->saga_type),
+                                db_texts(ids, count)),
+                        take_row, &load, diag);
 }
 
 /* The top bits are cleared, so that incrementing the version cannot

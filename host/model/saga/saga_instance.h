@@ -10,7 +10,6 @@
 #define HOST_MODEL_SAGA_SAGA_INSTANCE_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "store/schema/names.h"
 
@@ -31,13 +30,11 @@ struct saga_instance {
 struct saga_instances {
     struct text saga_type;
     struct db_table insert, update, complete;
-    const struct db_sql *load;
 };
 
 /** All arguments are borrowed and must outlive `instances`. */
 void saga_instances_init(struct saga_instances *instances,
-                         const char *saga_type, const struct names *names,
-                         const struct catalog *catalog);
+                         const char *saga_type, const struct names *names);
 
 /**
  * Fills `count` items, whose distinct saga ids the caller has set, in a

@@ -75,10 +75,9 @@ static int by_type_and_id(const void *a, const void *b)
                                other->instance.saga_id.data);
 }
 
-enum status saga_list_read(struct db *db, const struct catalog *catalog,
-                           const struct saga_filter *filter, size_t limit,
-                           struct arena *arena, struct saga_list *list,
-                           struct diag *diag)
+enum status saga_list_read(struct db *db, const struct saga_filter *filter,
+                           size_t limit, struct arena *arena,
+                           struct saga_list *list, struct diag *diag)
 {
     const char *overdue = filter->overdue ? "OVERDUE" : NULL;
     const struct db_value params[] = {
@@ -101,19 +100,22 @@ enum status saga_list_read(struct db *db, const struct catalog *catalog,
     enum status status = STATUS_OK;
 
     *list = (struct saga_list){.count = 0};
-    for (; status == STATUS_OK && catalog != NULL;
+    for (const struct catalog *catalog = db_catalog(db);
+         status == STATUS_OK && catalog != NULL;
          catalog = catalog_next(catalog)) {
         int64_t total = 0;
 
         if (!filter->uncounted)
-            status = db_query_int64(db, catalog_sql(catalog, SQL_SAGAS_COUNT),
-                                    params, FILTER_PARAMS, &total, &found,
-                                    diag);
+            status = db_query_int64(
+                db,
+                DB_BIND_N(catalog_sql(catalog, SQL_SAGAS_COUNT), params,
+                          FILTER_PARAMS),
+                &total, &found, diag);
         list->total += total;
         if (status == STATUS_OK)
-            status = db_rows_each(db, catalog_sql(catalog, SQL_SAGAS_LIST),
-                                  params, sizeof(params) / sizeof(*params),
-                                  take_row, &reading, diag);
+            status = db_rows_each(
+                db, DB_BIND_ALL(catalog_sql(catalog, SQL_SAGAS_LIST), params),
+                take_row, &reading, diag);
     }
     if (list->count > 1)
         qsort(list->items, list->count, sizeof(*list->items), by_type_and_id);

@@ -39,9 +39,9 @@ struct saga_list {
 };
 
 /** Reads the first `limit` sagas, ordered by type and id. */
-enum status saga_list_read(struct db *db, const struct catalog *catalog,
-                           const struct saga_filter *filter, size_t limit,
-                           struct arena *arena, struct saga_list *list,
+enum status saga_list_read(struct db *db, const struct saga_filter *filter,
+                           size_t limit, struct arena *arena,
+                           struct saga_list *list,
                            struct diag *diag) MUST_CHECK;
 
 /** An instance's start time in microseconds, taken from its id. */

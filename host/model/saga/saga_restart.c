@@ -53,10 +53,9 @@ static enum status release_values(const struct saga_batch *b, struct db *db,
         return STATUS_OK;
     uuid_format(&s->former.id, ids[0]);
     uuid_format(&s->row.id, ids[1]);
-    return db_queue(db,
-                    catalog_sql(b->options.catalog, SQL_SAGA_ASSOCIATIONS_PASS),
-                    (struct db_value[]){db_string(ids[0]), db_string(ids[1])},
-                    2, DB_ANY_ROWS, -1, diag);
+    return db_write(
+        db, SQL(SAGA_ASSOCIATIONS_PASS, db_string(ids[0]), db_string(ids[1])),
+        diag);
 }
 
 static enum status delete_former(struct saga_batch *b, struct db *db,
@@ -78,7 +77,7 @@ static enum status delete_former(struct saga_batch *b, struct db *db,
     }
     if (status != STATUS_OK || count == 0)
         return status;
-    return saga_delete_rows(db, b->options.catalog, b->options.names,
+    return saga_delete_rows(db, b->options.names,
                             names_saga_table(b->options.names, type), rows,
                             count, &b->arena, diag);
 }

@@ -33,32 +33,34 @@ static enum status delete_from(struct db *db, const struct catalog *catalog,
     enum status status;
 
     batch.rows = arena_alloc(&batch.arena, limit * sizeof(*batch.rows));
-    status = db_rows_each(db, catalog_sql(catalog, SQL_SAGA_INSTANCES_EXPIRED),
-                          params, 2, take_row, &batch, diag);
+    status = db_rows_each(
+        db,
+        DB_BIND_ALL(catalog_sql(catalog, SQL_SAGA_INSTANCES_EXPIRED), params),
+        take_row, &batch, diag);
     if (status == STATUS_OK && batch.count > 0)
-        status = saga_delete_rows(db, catalog, names, table, batch.rows,
-                                  batch.count, &batch.arena, diag);
+        status = saga_delete_rows(db, names, table, batch.rows, batch.count,
+                                  &batch.arena, diag);
     *count += batch.count;
     arena_free(&batch.arena);
     return status;
 }
 
-enum status saga_retention_delete(struct db *db, const struct catalog *catalog,
-                                  const struct names *names, int64_t before_us,
-                                  size_t limit, size_t *count,
-                                  struct diag *diag)
+enum status saga_retention_delete(struct db *db, const struct names *names,
+                                  int64_t before_us, size_t limit,
+                                  size_t *count, struct diag *diag)
 {
     enum status status;
 
     *count = 0;
-    status = delete_from(db, catalog, names, names->table[TABLE_SAGA_INSTANCES],
-                         before_us, limit, count, diag);
+    status = delete_from(db, db_catalog(db), names,
+                         names->table[TABLE_SAGA_INSTANCES], before_us, limit,
+                         count, diag);
     for (size_t i = 0;
          status == STATUS_OK && *count < limit && i < names->nsagas; i++) {
         const struct saga_table *own = &names->sagas[i];
 
         status = delete_from(
-            db, catalog_variant(catalog, text_of(own->saga_type)), names,
+            db, catalog_variant(db_catalog(db), text_of(own->saga_type)), names,
             own->name, before_us, limit - *count, count, diag);
     }
     return status;

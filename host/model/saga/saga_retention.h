@@ -5,16 +5,14 @@
 #ifndef HOST_MODEL_SAGA_SAGA_RETENTION_H
 #define HOST_MODEL_SAGA_SAGA_RETENTION_H
 
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "store/schema/names.h"
 
 /** Deletes up to `limit` sagas of any type that completed before the time
  * `before_us`, oldest first, and sets *count. CONFLICT if one of these sagas is
  * written concurrently. */
-enum status saga_retention_delete(struct db *db, const struct catalog *catalog,
-                                  const struct names *names, int64_t before_us,
-                                  size_t limit, size_t *count,
-                                  struct diag *diag) MUST_CHECK;
+enum status saga_retention_delete(struct db *db, const struct names *names,
+                                  int64_t before_us, size_t limit,
+                                  size_t *count, struct diag *diag) MUST_CHECK;
 
 #endif

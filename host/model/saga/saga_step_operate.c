@@ -8,6 +8,7 @@
 #include "model/saga/saga_fresh.h"
 #include "model/saga/saga_step_action.h"
 #include "model/saga/saga_step_store.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 enum status saga_step_operate_read(const struct operate_env *env,
@@ -20,8 +21,8 @@ enum status saga_step_operate_read(const struct operate_env *env,
     *steps = (struct saga_steps){.arena = arena};
     if (status != STATUS_OK)
         return status;
-    status = saga_step_store_read(env->db, env->catalog, subject->saga_type,
-                                  subject->saga_id, steps, diag);
+    status = saga_step_store_read(env->db, subject->saga_type, subject->saga_id,
+                                  steps, diag);
     db_rollback(env->db);
     return status;
 }
@@ -48,8 +49,7 @@ static bool is_plain(const struct order *o)
 static const struct db_sql *sql_of(const struct order *o,
                                    enum sql_statement statement)
 {
-    return catalog_sql(catalog_variant(o->env->catalog, o->subject->saga_type),
-                       statement);
+    return saga_table_sql(o->env->db, o->subject->saga_type, statement);
 }
 
 static enum status refuse(const struct order *o, const char *why,
@@ -69,12 +69,12 @@ static enum status read_steps(struct order *o, struct diag *diag)
     enum status status = STATUS_OK;
 
     if (!is_plain(o) && !o->env->selection.dry_run)
-        status = db_execute(o->env->db, sql_of(o, SQL_SAGA_INSTANCE_TOUCH),
-                            params, 2, NULL, diag);
+        status = db_execute(
+            o->env->db, DB_BIND_ALL(sql_of(o, SQL_SAGA_INSTANCE_TOUCH), params),
+            NULL, diag);
     if (status == STATUS_OK)
-        status = saga_step_store_read(o->env->db, o->env->catalog,
-                                      subject->saga_type, subject->saga_id,
-                                      &o->steps, diag);
+        status = saga_step_store_read(o->env->db, subject->saga_type,
+                                      subject->saga_id, &o->steps, diag);
     if (status != STATUS_OK)
         return status;
     if (o->steps.nrows == 0)
@@ -103,8 +103,7 @@ static enum status check_repair(const struct order *o, struct diag *diag)
                         TEXT_ARGS(row->name));
     if (!o->request->fresh || o->request->force)
         return STATUS_OK;
-    status = saga_fresh_inspect(o->env->db, o->env->catalog, &o->steps, &former,
-                                diag);
+    status = saga_fresh_inspect(o->env->db, &o->steps, &former, diag);
     if (status != STATUS_OK || former.undelivered)
         return status;
     return diag_set(diag, STATUS_FAILED, SAGA_FRESH_NEEDS_FORCE,
@@ -175,15 +174,15 @@ static enum status write_chain(const struct operate_env *env,
                                const struct saga_step_subject *subject,
                                struct buffer *out, struct diag *diag)
 {
-    const struct db_value params[] = {db_text_value(subject->saga_type),
-                                      db_text_value(subject->saga_id)};
     struct db_rows *rows;
     bool found = false, first = true;
     enum status status = db_query(
         env->db,
-        catalog_sql(catalog_variant(env->catalog, subject->saga_type),
-                    SQL_SAGA_STEPS_CORRELATION),
-        params, 2, &rows, diag);
+        DB_BIND(saga_table_sql(env->db, subject->saga_type,
+                               SQL_SAGA_STEPS_CORRELATION),
+                db_text_value(subject->saga_type),
+                db_text_value(subject->saga_id)),
+        &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -215,9 +214,9 @@ static enum status take_timeout(void *arg, struct db_rows *row,
 static enum status make_deadline(struct order *o, struct db_value params[8],
                                  int64_t *made, struct diag *diag)
 {
-    enum status status = db_rows_each(o->env->db,
-                                      sql_of(o, SQL_SAGA_STEP_DEADLINE), params,
-                                      2, take_timeout, o, diag);
+    enum status status = db_rows_each(
+        o->env->db, DB_BIND_N(sql_of(o, SQL_SAGA_STEP_DEADLINE), params, 2),
+        take_timeout, o, diag);
 
     if (status == STATUS_OK && o->metadata.len == 0)
         status = write_chain(o->env, o->subject, &o->metadata, diag);
@@ -226,8 +225,9 @@ static enum status make_deadline(struct order *o, struct db_value params[8],
     params[5] = db_timestamp(o->due_at);
     params[6] = db_integer(hash_fnv1a32(o->subject->saga_id));
     params[7] = db_text_value(buffer_text(&o->metadata));
-    return db_execute(o->env->db, sql_of(o, SQL_SAGA_STEP_ORDER_ANEW), params,
-                      8, made, diag);
+    return db_execute(o->env->db,
+                      DB_BIND_N(sql_of(o, SQL_SAGA_STEP_ORDER_ANEW), params, 8),
+                      made, diag);
 }
 
 static enum status write_deadline(struct order *o, struct diag *diag)
@@ -251,8 +251,9 @@ static enum status write_deadline(struct order *o, struct diag *diag)
     /* The order nests the payload one level deeper. */
     status = json_check(buffer_text(&json), NULL, diag);
     if (status == STATUS_OK)
-        status = db_execute(o->env->db, sql_of(o, SQL_SAGA_STEP_ORDER), params,
-                            6, &changed, diag);
+        status = db_execute(
+            o->env->db, DB_BIND_N(sql_of(o, SQL_SAGA_STEP_ORDER), params, 6),
+            &changed, diag);
     if (status == STATUS_OK && changed == 0)
         status = make_deadline(o, params, &changed, diag);
     buffer_free(&json);
@@ -284,10 +285,12 @@ static enum status store_order(struct order *o, struct diag *diag)
 
     if (cancels && saga_steps_course(&o->steps) == SAGA_STEPS_GIVEN_UP)
         return STATUS_OK;
-    status = db_execute(o->env->db, sql_of(o, SQL_DEADLINE_CANCEL), repair, 3,
+    status = db_execute(o->env->db,
+                        DB_BIND_ALL(sql_of(o, SQL_DEADLINE_CANCEL), repair),
                         NULL, diag);
     if (status == STATUS_OK && cancels)
-        status = db_execute(o->env->db, sql_of(o, SQL_SAGA_STEP_MARK), mark, 2,
+        status = db_execute(o->env->db,
+                            DB_BIND_ALL(sql_of(o, SQL_SAGA_STEP_MARK), mark),
                             NULL, diag);
     if (status == STATUS_OK)
         status = write_deadline(o, diag);
@@ -351,8 +354,8 @@ enum status saga_step_operate_revive(const struct operate_env *env,
     params[6] = db_string(UNKNOWN_ORDER);
     /* Counting first spares the usual start a write lock. */
     status = db_query_int64(env->db,
-                            catalog_sql(env->catalog, SQL_DEADLINES_COUNT_HOST),
-                            params, 9, &count, &found, diag);
+                            DB_BIND_N(SQL_DEADLINES_COUNT_HOST, params, 9),
+                            &count, &found, diag);
     if (status == STATUS_OK && count > 0)
         status = deadline_clock(env->db, env->clock, &now, diag);
     if (status != STATUS_OK || count == 0)
@@ -362,6 +365,6 @@ enum status saga_step_operate_revive(const struct operate_env *env,
     params[11] = db_string("ffffffff-ffff-ffff-ffff-ffffffffffff");
     params[12] = db_boolean(true);
     params[13] = db_texts(NULL, 0);
-    return db_execute(env->db, catalog_sql(env->catalog, SQL_DEADLINES_RETRY),
-                      params, 14, NULL, diag);
+    return db_execute(env->db, DB_BIND_N(SQL_DEADLINES_RETRY, params, 14), NULL,
+                      diag);
 }

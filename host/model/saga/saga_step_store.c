@@ -2,6 +2,7 @@
 
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_step_action.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 #include <string.h>
@@ -57,8 +58,7 @@ static const struct db_column columns[INSERT_COLUMNS] = {
 };
 
 void saga_step_store_init(struct saga_step_store *store, const char *saga_type,
-                          const struct names *names,
-                          const struct catalog *catalog)
+                          const struct names *names)
 {
     const char *name = names->table[TABLE_SAGA_STEPS];
 
@@ -72,7 +72,6 @@ void saga_step_store_init(struct saga_step_store *store, const char *saga_type,
                    .columns = columns,
                    .ncolumns = UPDATE_COLUMNS,
                    .origin = DB_HOST},
-        .load = catalog_sql(catalog, SQL_SAGA_STEPS_LOAD),
     };
 }
 
@@ -197,22 +196,21 @@ enum status saga_step_store_load(const struct saga_step_store *store,
         ids[i] = arena_copy(arena, text_of(text));
     }
     param = db_texts(ids, count);
-    return db_rows_each(db, store->load, &param, 1, take_row, &load, diag);
+    return db_rows_each(db, SQL(SAGA_STEPS_LOAD, param), take_row, &load, diag);
 }
 
-enum status saga_step_store_read(struct db *db, const struct catalog *catalog,
-                                 struct text saga_type, struct text saga_id,
-                                 struct saga_steps *steps, struct diag *diag)
+enum status saga_step_store_read(struct db *db, struct text saga_type,
+                                 struct text saga_id, struct saga_steps *steps,
+                                 struct diag *diag)
 {
     const struct saga_step_owner owner = {saga_id, steps, NULL};
     struct load load = {saga_type, &owner, steps->arena};
-    const struct db_value params[] = {db_text_value(saga_type),
-                                      db_text_value(saga_id)};
 
     return db_rows_each(
         db,
-        catalog_sql(catalog_variant(catalog, saga_type), SQL_SAGA_STEPS_READ),
-        params, 2, take_row, &load, diag);
+        DB_BIND(saga_table_sql(db, saga_type, SQL_SAGA_STEPS_READ),
+                db_text_value(saga_type), db_text_value(saga_id)),
+        take_row, &load, diag);
 }
 
 /* --- writing -------------------------------------------------------------- */

@@ -5,7 +5,6 @@
 #ifndef HOST_MODEL_SAGA_SAGA_STEP_STORE_H
 #define HOST_MODEL_SAGA_SAGA_STEP_STORE_H
 
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "model/saga/saga_steps.h"
 #include "store/schema/names.h"
@@ -14,7 +13,6 @@
 struct saga_step_store {
     struct text saga_type;
     struct db_table insert, update;
-    const struct db_sql *load;
 };
 
 /** A saga id and the steps of its instance. */
@@ -27,8 +25,7 @@ struct saga_step_owner {
 
 /** All arguments are borrowed and must outlive `store`. */
 void saga_step_store_init(struct saga_step_store *store, const char *saga_type,
-                          const struct names *names,
-                          const struct catalog *catalog);
+                          const struct names *names);
 
 /**
  * Loads the rows of `count` distinct instances in a constant number of round
@@ -45,9 +42,8 @@ enum status saga_step_store_load(const struct saga_step_store *store,
  * Loads one saga's rows for display, ignoring the declaration. `steps` must
  * have only its arena set.
  */
-enum status saga_step_store_read(struct db *db, const struct catalog *catalog,
-                                 struct text saga_type, struct text saga_id,
-                                 struct saga_steps *steps,
+enum status saga_step_store_read(struct db *db, struct text saga_type,
+                                 struct text saga_id, struct saga_steps *steps,
                                  struct diag *diag) MUST_CHECK;
 
 /** Relates the rows that saga_step_store_read has loaded to these rules. */

@@ -44,29 +44,28 @@ bool saga_table_is_revised(const struct consumer_row *row)
 }
 
 /* Fences other hosts if the table changes. */
-static enum status record(struct db *db, const struct catalog *catalog,
-                          const struct names *names, const struct placement *p,
-                          bool revised, struct diag *diag)
+static enum status record(struct db *db, const struct names *names,
+                          const struct placement *p, bool revised,
+                          struct diag *diag)
 {
     char text[TABLE_NAME_MAX + sizeof(REMARK)];
     bool shared;
 
     (void)stpcpy(stpcpy(text, p->to), revised ? REMARK : "");
     shared = p->to == names->table[TABLE_SAGA_INSTANCES];
-    return db_execute(
-        db, catalog_sql(catalog, SQL_SAGA_TABLE_RECORD),
-        (struct db_value[]){db_string(p->row.id),
-                            shared && !revised ? db_null() : db_string(text),
-                            db_integer(p->differs)},
-        3, NULL, diag);
+    return db_execute(db,
+                      SQL(SAGA_TABLE_RECORD, db_string(p->row.id),
+                          shared && !revised ? db_null() : db_string(text),
+                          db_integer(p->differs)),
+                      NULL, diag);
 }
 
-static enum status locate(struct db *db, const struct catalog *catalog,
-                          const struct names *names, const char *saga_type,
-                          struct placement *p, struct diag *diag)
+static enum status locate(struct db *db, const struct names *names,
+                          const char *saga_type, struct placement *p,
+                          struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_SAGA, saga_type};
-    enum status status = registry_read(db, catalog, &name, &p->row, diag);
+    enum status status = registry_read(db, &name, &p->row, diag);
 
     *p->from = '\0';
     if (status == STATUS_OK)
@@ -77,17 +76,17 @@ static enum status locate(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status saga_table_check(struct db *db, const struct catalog *catalog,
-                             const struct names *names, const char *saga_type,
-                             bool *revised, struct diag *diag)
+enum status saga_table_check(struct db *db, const struct names *names,
+                             const char *saga_type, bool *revised,
+                             struct diag *diag)
 {
     struct placement p;
-    enum status status = locate(db, catalog, names, saga_type, &p, diag);
+    enum status status = locate(db, names, saga_type, &p, diag);
 
     if (status != STATUS_OK)
         return status;
     if (!p.differs && *revised && !saga_table_is_revised(&p.row))
-        return record(db, catalog, names, &p, true, diag);
+        return record(db, names, &p, true, diag);
     *revised |= saga_table_is_revised(&p.row);
     if (!p.differs)
         return STATUS_OK;
@@ -105,7 +104,6 @@ static enum status run_on(struct db *db, enum sql_statement statement,
 {
     const struct catalog_name fill[] = {
         {names_placeholder(TABLE_SAGA_INSTANCES), table}, {NULL, NULL}};
-    const struct db_value type = db_string(saga_type);
     struct buffer text = BUFFER_EMPTY;
     enum status status;
 
@@ -119,16 +117,16 @@ static enum status run_on(struct db *db, enum sql_statement statement,
     if (status == STATUS_OK) {
         const struct db_sql sql = db_sql_make(buffer_text(&text), DB_HOST);
 
-        status = db_execute(db, &sql, &type, 1, count, diag);
+        status = db_execute(db, DB_BIND(&sql, db_string(saga_type)), count,
+                            diag);
     }
     buffer_free(&text);
     return status;
 }
 
-static enum status move(struct db *db, const struct catalog *catalog,
-                        const struct names *names, const char *saga_type,
-                        const struct placement *p, int64_t *moved,
-                        struct diag *diag)
+static enum status move(struct db *db, const struct names *names,
+                        const char *saga_type, const struct placement *p,
+                        int64_t *moved, struct diag *diag)
 {
     enum status status = run_on(db, SQL_SAGA_TABLE_ROWS, p->from, p->to,
                                 saga_type, NULL, diag);
@@ -137,8 +135,7 @@ static enum status move(struct db *db, const struct catalog *catalog,
         status = run_on(db, SQL_SAGA_TABLE_CLEAR, p->from, NULL, saga_type,
                         moved, diag);
     if (status == STATUS_OK)
-        status = record(db, catalog, names, p, saga_table_is_revised(&p->row),
-                        diag);
+        status = record(db, names, p, saga_table_is_revised(&p->row), diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     if (status == STATUS_OK)
@@ -149,9 +146,9 @@ static enum status move(struct db *db, const struct catalog *catalog,
                      saga_type, p->from, p->to);
 }
 
-enum status saga_table_move(struct db *db, const struct catalog *catalog,
-                            const struct names *names, const char *saga_type,
-                            int64_t *moved, struct diag *diag)
+enum status saga_table_move(struct db *db, const struct names *names,
+                            const char *saga_type, int64_t *moved,
+                            struct diag *diag)
 {
     struct placement p;
     enum status status = db_begin(db, diag);
@@ -159,15 +156,21 @@ enum status saga_table_move(struct db *db, const struct catalog *catalog,
     *moved = -1;
     if (status != STATUS_OK)
         return status;
-    status = locate(db, catalog, names, saga_type, &p, diag);
+    status = locate(db, names, saga_type, &p, diag);
     if (p.differs)
-        status = checkpoint_lock_all(db, catalog, p.row.id, diag);
+        status = checkpoint_lock_all(db, p.row.id, diag);
     /* Check again: another host may have moved the instances before the lock
      * was granted. */
     if (status == STATUS_OK && p.differs)
-        status = locate(db, catalog, names, saga_type, &p, diag);
+        status = locate(db, names, saga_type, &p, diag);
     if (status == STATUS_OK && p.differs)
-        status = move(db, catalog, names, saga_type, &p, moved, diag);
+        status = move(db, names, saga_type, &p, moved, diag);
     db_rollback(db);
     return status;
+}
+
+const struct db_sql *saga_table_sql(const struct db *db, struct text saga_type,
+                                    enum sql_statement name)
+{
+    return catalog_sql(catalog_variant(db_catalog(db), saga_type), name);
 }

@@ -30,14 +30,18 @@ bool saga_table_is_revised(const struct consumer_row *row);
 
 /** REFUSED if the instances are not in the configured table. If *revised is
  * set, it records that. Otherwise it sets *revised to the stored fact. */
-enum status saga_table_check(struct db *db, const struct catalog *catalog,
-                             const struct names *names, const char *saga_type,
-                             bool *revised, struct diag *diag) MUST_CHECK;
+enum status saga_table_check(struct db *db, const struct names *names,
+                             const char *saga_type, bool *revised,
+                             struct diag *diag) MUST_CHECK;
 
 /** Moves the instances of a registered saga to the configured table, in one
  * transaction of its own. *moved is -1 if that table is already in use. */
-enum status saga_table_move(struct db *db, const struct catalog *catalog,
-                            const struct names *names, const char *saga_type,
-                            int64_t *moved, struct diag *diag) MUST_CHECK;
+enum status saga_table_move(struct db *db, const struct names *names,
+                            const char *saga_type, int64_t *moved,
+                            struct diag *diag) MUST_CHECK;
+
+/** A statement for the table that holds this saga's instances. */
+const struct db_sql *saga_table_sql(const struct db *db, struct text saga_type,
+                                    enum sql_statement name);
 
 #endif

@@ -496,7 +496,7 @@ static enum status send_to(struct handler_sql *sql, size_t end,
         if (e->upsert != NULL)
             status = send_upserts(sql, end, diag);
         else
-            status = db_queue(sql->db, e->sql, e->params, e->nparams,
+            status = db_queue(sql->db, DB_BIND_N(e->sql, e->params, e->nparams),
                               DB_ANY_ROWS, (int64_t)sql->sent++, diag);
     }
     return status;
@@ -592,7 +592,8 @@ enum status handler_sql_update(struct handler_sql *sql,
         return status;
     sql->needs_own = sql->call_ran = sql->call_wrote = true;
     return note(sql,
-                db_execute(sql->db, statement, params, nparams, affected, diag),
+                db_execute(sql->db, DB_BIND_N(statement, params, nparams),
+                           affected, diag),
                 diag);
 }
 
@@ -650,8 +651,10 @@ enum status handler_sql_read(struct handler_sql *sql,
         sql->call_ran = true; /* INSERT ... RETURNING is a query, too */
     else
         reading.origin = DB_SCRIPT_READ;
-    return note(sql, db_query(sql->db, &reading, params, nparams, rows, diag),
-                diag);
+    return note(
+        sql,
+        db_query(sql->db, DB_BIND_N(&reading, params, nparams), rows, diag),
+        diag);
 }
 
 enum status handler_sql_query(struct handler_sql *sql,

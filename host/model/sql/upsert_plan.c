@@ -378,7 +378,8 @@ static enum status find_timed_row(struct upsert_plan *plan,
         buffer_append_string(&text, " = ?");
     }
     sql = db_sql_make(buffer_text(&text), DB_SCRIPT_READ);
-    status = db_query_int64(plan->db, &sql, call->values, call->form->nkeys,
+    status = db_query_int64(plan->db,
+                            DB_BIND_N(&sql, call->values, call->form->nkeys),
                             &one, found, diag);
     buffer_free(&text);
     return status;

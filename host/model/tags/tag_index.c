@@ -80,12 +80,10 @@ static enum status begin(struct step *s, struct diag *diag)
     /* Without a trigger, a decision usually has new events to index. */
     s->current = s->lookup != NULL && !by_trigger;
     if (s->current)
-        status = event_tags_lock_rules(index->store, index->db, diag);
+        status = event_tags_lock_rules(index->db, diag);
     if (status == STATUS_OK && !by_trigger)
-        status = db_queue_query(
-            index->db,
-            catalog_sql(index->catalog, SQL_SCHEMA_EVENT_COUNTER_READ), NULL, 0,
-            db_queue_query_int64, &s->end, -1, diag);
+        status = db_queue_query(index->db, SQL(SCHEMA_EVENT_COUNTER_READ),
+                                db_queue_query_int64, &s->end, -1, diag);
     if (status == STATUS_OK)
         status = tag_rules_queue(index, &s->arena, &s->all, diag);
     if (status == STATUS_OK && s->lookup != NULL)
@@ -257,8 +255,8 @@ static enum status resolve_rule(struct step *s, const struct tag_rule *rule,
     struct tag_rows found = pending, resolved = pending;
     struct message *messages = NULL;
     size_t count = 0, at = 0;
-    enum status status = event_tags_page(index->store, index->db,
-                                         rule->pending_tag, s->pending_after,
+    enum status status = event_tags_page(index->db, rule->pending_tag,
+                                         s->pending_after,
                                          SIZE(TAG_PAGE_EVENTS), &pending, diag);
 
     if (status == STATUS_OK)
@@ -281,8 +279,7 @@ static enum status resolve_rule(struct step *s, const struct tag_rule *rule,
 
 static enum status lock_rules(struct step *s, struct diag *diag)
 {
-    enum status status = event_tags_lock_rules(s->index->store, s->index->db,
-                                               diag);
+    enum status status = event_tags_lock_rules(s->index->db, diag);
 
     return status == STATUS_OK ? read_rules(s, diag) : status;
 }
@@ -319,9 +316,7 @@ enum status tag_index_update(struct tag_index *index, int64_t until_us,
         status = db_begin(index->db, diag);
         if (status == STATUS_OK)
             status = work(&s, &more, diag);
-        if (status == STATUS_OK)
-            status = db_commit(index->db, NULL, diag);
-        db_rollback(index->db);
+        status = db_end(index->db, status, diag);
         if (until_us != 0 && clock_monotonic() >= until_us)
             break;
     }
@@ -518,9 +513,8 @@ static enum status read_page(const struct tag_index *index,
     enum status status = tag_rules_load_digests(index, tag, &digests, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < digests.count; i++)
-        status = event_tags_page(index->store, index->db,
-                                 text_of(digests.items[i]), after, limit, rows,
-                                 diag);
+        status = event_tags_page(index->db, text_of(digests.items[i]), after,
+                                 limit, rows, diag);
     tag_rows_distinct(rows, 0, true);
     if (rows->count > limit)
         rows->count = limit;
@@ -617,8 +611,7 @@ enum status tag_index_replace(const struct tag_index *index,
     for (size_t i = 0; i < count; i++)
         positions[i] = messages[i].position;
     if (status == STATUS_OK)
-        status = event_tags_at(index->store, index->db, positions, count,
-                               &previous, diag);
+        status = event_tags_at(index->db, positions, count, &previous, diag);
     if (status == STATUS_OK)
         status = event_tags_write(index->store, index->db, DB_DELETE, &previous,
                                   diag);

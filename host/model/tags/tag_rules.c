@@ -135,9 +135,8 @@ enum status tag_rules_queue(const struct tag_index *index, struct arena *arena,
 
     *reading = (struct reading){index, arena, rules};
     *rules = (struct tag_rules){.key = TEXT_LITERAL("")};
-    return db_queue_query(index->db,
-                          catalog_sql(index->catalog, SQL_TAG_RULES_READ), NULL,
-                          0, take_rule, reading, -1, diag);
+    return db_queue_query(index->db, SQL(TAG_RULES_READ), take_rule, reading,
+                          -1, diag);
 }
 
 enum status tag_rules_take_key(const struct tag_index *index,
@@ -179,8 +178,7 @@ static enum status query(const struct tag_index *index,
     bool found;
 
     *value = 0;
-    return db_query_int64(index->db, catalog_sql(index->catalog, statement),
-                          NULL, 0, value, &found, diag);
+    return db_query_int64(index->db, DB_BIND(statement), value, &found, diag);
 }
 
 enum status tag_rules_end(const struct tag_index *index, int64_t *end,
@@ -529,13 +527,10 @@ static enum status commit(struct change *c, struct diag *diag)
     if (status == STATUS_OK)
         status = query(c->index, SQL_TAG_APPENDS_LOCK, &ignored, diag);
     if (status == STATUS_OK)
-        status = event_tags_lock_rules(c->index->store, db, diag);
+        status = event_tags_lock_rules(db, diag);
     if (status == STATUS_OK)
         status = c->how == TAGS_PRUNE ? prune(c, diag) : declare(c, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 /* After the last rule is pruned, the trigger is missing on purpose. */

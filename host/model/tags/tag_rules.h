@@ -13,7 +13,6 @@
 /** What the functions of this folder work with. All pointers are borrowed. */
 struct tag_index {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     struct event_store *store;
     const struct event_types *types;

@@ -199,9 +199,8 @@ static enum status read_rows(void *arg, struct diag *diag)
             add_text(&wanted, o->rarest[i].items[k], o->arena);
     wanted.count = distinct(wanted.items, wanted.count, sizeof(*wanted.items),
                             by_text);
-    return event_tags_all(o->index->store, o->index->db, wanted.items,
-                          wanted.count, &o->rows, &o->loaded, &o->nloaded,
-                          diag);
+    return event_tags_all(o->index->db, wanted.items, wanted.count, &o->rows,
+                          &o->loaded, &o->nloaded, diag);
 }
 
 static void add_rows(void *arg, const struct tag_rows *added)
@@ -265,8 +264,8 @@ enum status tag_selections_open(const struct tag_index *index,
         return status;
     o.locked = all_digests(selections, count, arena);
     event_tags_expect(index->store);
-    status = event_tags_lock(index->store, index->db, o.locked.items,
-                             o.locked.count, index->alone, diag);
+    status = event_tags_lock(index->db, o.locked.items, o.locked.count,
+                             index->alone, diag);
     if (status == STATUS_OK)
         status = tag_index_look_up(index, o.tags, o.ntags, &lookup, diag);
     take_kinds(&o);
@@ -310,6 +309,6 @@ enum status tag_selections_decided(const struct tag_index *index,
 {
     const struct texts digests = all_digests(selections, count, arena);
 
-    return event_tags_decided(index->store, index->db, digests.items,
-                              digests.count, position, diag);
+    return event_tags_decided(index->db, digests.items, digests.count, position,
+                              diag);
 }

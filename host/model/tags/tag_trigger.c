@@ -128,11 +128,10 @@ enum status tag_trigger_survey(const struct tag_index *index,
                                           .repairable = true};
     if (!event_tags_by_trigger(index->db))
         return STATUS_OK;
-    status = state_table_open(&s.state, index->db, index->catalog, index->names,
-                              diag);
+    status = state_table_open(&s.state, index->db, index->names, diag);
     if (status == STATUS_OK && action != TAG_TRIGGER_READ)
-        status = high_water_mark_read(index->db, index->catalog,
-                                      TOPIC_EVENT_STORE, &mark, diag);
+        status = high_water_mark_read(index->db, TOPIC_EVENT_STORE, &mark,
+                                      diag);
     s.mark = mark.mark;
     for (size_t t = 0;
          status == STATUS_OK && t < event_tags_tables(index->store); t++)

@@ -114,7 +114,7 @@ static enum status regain(const struct typed_env *env, struct diag *diag)
     if (access == NULL || access->usable || access->retry_at == 0 ||
         clock_monotonic() < access->retry_at)
         return STATUS_OK;
-    status = state_table_open(&state, env->db, env->catalog, env->names, diag);
+    status = state_table_open(&state, env->db, env->names, diag);
     access->usable = state.writable;
     access->retry_at = clock_monotonic() + RETRY_US;
     return status;
@@ -152,9 +152,8 @@ enum status job_routes_read(const struct typed_env *env,
         return db_now(env->db, now, diag);
     (void)snprintf(pattern, sizeof(pattern), "%s%%%c", env->version, SIGNATURE);
     param = db_string(pattern);
-    status = db_rows_each(env->db,
-                          catalog_sql(env->catalog, SQL_JOB_ROUTES_READ),
-                          &param, 1, take_route, &reading, diag);
+    status = db_rows_each(env->db, SQL(JOB_ROUTES_READ, param), take_route,
+                          &reading, diag);
     if (status == STATUS_PERMANENT)
         return lose(env, diag);
     *now = reading.now;
@@ -200,8 +199,7 @@ static enum status put(const struct typed_env *env,
 
 enum status job_routes_deploy(const struct typed_env *env, struct diag *diag)
 {
-    const struct state_table state = {env->db, env->catalog, env->names, true,
-                                      true};
+    const struct state_table state = {env->db, env->names, true, true};
     const struct event_types *types = env->types;
     enum status status = STATUS_OK;
 
@@ -219,12 +217,11 @@ enum status job_routes_deploy(const struct typed_env *env, struct diag *diag)
     }
     for (size_t i = 0;
          status == STATUS_OK && has_routes(env) && i < types->nlisteners; i++) {
-        const struct db_value name = db_string(types->listeners[i].name);
-
         if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED)
-            status = db_queue(env->db,
-                              catalog_sql(env->catalog, SQL_JOB_ROUTES_SIGN),
-                              &name, 1, DB_ANY_ROWS, -1, diag);
+            status = db_write(
+                env->db,
+                SQL(JOB_ROUTES_SIGN, db_string(types->listeners[i].name)),
+                diag);
     }
     return status;
 }

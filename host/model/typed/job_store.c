@@ -206,14 +206,12 @@ static enum status take_job(void *arg, struct db_rows *row, struct diag *diag)
 }
 
 enum status job_store_read(const struct typed_env *env,
-                           enum sql_statement statement,
-                           const struct db_value *params, size_t nparams,
-                           struct jobs *jobs, struct diag *diag)
+                           struct db_statement statement, struct jobs *jobs,
+                           struct diag *diag)
 {
     struct reading reading = {env->arena, jobs};
 
-    return db_rows_each(env->db, catalog_sql(env->catalog, statement), params,
-                        nparams, take_job, &reading, diag);
+    return db_rows_each(env->db, statement, take_job, &reading, diag);
 }
 
 static enum status send_queued(const struct typed_env *env, enum status queued,
@@ -227,13 +225,11 @@ enum status job_store_queue_take(const struct typed_env *env,
                                  int64_t until, int64_t limit,
                                  struct jobs *jobs, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(listener),
-                                      db_string(STATUSES[status]),
-                                      db_timestamp(until), db_integer(limit)};
-
-    return db_queue_query(env->db, catalog_sql(env->catalog, SQL_JOB_TAKE),
-                          params, 4, take_job, reading_new(env, jobs), -1,
-                          diag);
+    return db_queue_query(env->db,
+                          SQL(JOB_TAKE, db_string(listener),
+                              db_string(STATUSES[status]), db_timestamp(until),
+                              db_integer(limit)),
+                          take_job, reading_new(env, jobs), -1, diag);
 }
 
 enum status job_store_take(const struct typed_env *env, const char *listener,
@@ -250,11 +246,12 @@ static enum status read_after(const struct typed_env *env,
                               const struct job *after, int64_t limit,
                               struct jobs *jobs, struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(after->listener), db_string(STATUSES[after->status]),
-        db_timestamp(after->due_at), db_uuid(after->id), db_integer(limit)};
-
-    return job_store_read(env, SQL_JOB_PAGE, params, 5, jobs, diag);
+    return job_store_read(env,
+                          SQL(JOB_PAGE, db_string(after->listener),
+                              db_string(STATUSES[after->status]),
+                              db_timestamp(after->due_at), db_uuid(after->id),
+                              db_integer(limit)),
+                          jobs, diag);
 }
 
 enum status job_store_page(const struct typed_env *env, const struct job *after,
@@ -290,8 +287,8 @@ enum status job_store_queue_count(const struct typed_env *env,
                                       db_string(STATUSES[status])};
 
     *count = 0;
-    return db_queue_query(env->db, catalog_sql(env->catalog, SQL_JOB_COUNT),
-                          params, 2, db_queue_query_int64, count, -1, diag);
+    return db_queue_query(env->db, DB_BIND_ALL(SQL_JOB_COUNT, params),
+                          db_queue_query_int64, count, -1, diag);
 }
 
 enum status job_store_count(const struct typed_env *env, const char *listener,
@@ -325,9 +322,8 @@ enum status job_store_queue_heads(const struct typed_env *env,
                                   struct diag *diag)
 {
     *heads = (struct job_heads){.count = 0};
-    return db_queue_query(env->db, catalog_sql(env->catalog, SQL_JOB_HEADS),
-                          NULL, 0, take_head, reading_new(env, heads), tag,
-                          diag);
+    return db_queue_query(env->db, SQL(JOB_HEADS), take_head,
+                          reading_new(env, heads), tag, diag);
 }
 
 enum status job_store_heads(const struct typed_env *env,
@@ -336,8 +332,7 @@ enum status job_store_heads(const struct typed_env *env,
     struct reading reading = {env->arena, heads};
 
     *heads = (struct job_heads){.count = 0};
-    return db_rows_each(env->db, catalog_sql(env->catalog, SQL_JOB_HEADS), NULL,
-                        0, take_head, &reading, diag);
+    return db_rows_each(env->db, SQL(JOB_HEADS), take_head, &reading, diag);
 }
 
 enum status job_store_events(const struct typed_env *env,
@@ -364,12 +359,9 @@ enum status job_store_queue_lock(const struct typed_env *env,
                                  const char *listener, int64_t *rate_at,
                                  struct diag *diag)
 {
-    const struct db_value param = db_string(listener);
-
     *rate_at = 0;
-    return db_queue_query(env->db,
-                          catalog_sql(env->catalog, SQL_JOB_LISTENER_LOCK),
-                          &param, 1, take_time, rate_at, -1, diag);
+    return db_queue_query(env->db, SQL(JOB_LISTENER_LOCK, db_string(listener)),
+                          take_time, rate_at, -1, diag);
 }
 
 enum status job_store_lock(const struct typed_env *env, const char *listener,
@@ -477,10 +469,9 @@ enum status job_store_change(const struct typed_env *env,
                              enum sql_statement statement, const char *listener,
                              const char *argument, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(listener), db_string(argument)};
-
-    return db_queue(env->db, catalog_sql(env->catalog, statement), params, 2,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(
+        env->db, DB_BIND(statement, db_string(listener), db_string(argument)),
+        diag);
 }
 
 enum status job_store_set_rate(const struct typed_env *env,
@@ -526,14 +517,5 @@ enum status job_store_pass_keys(const struct typed_env *env,
             status = job_store_change(env, SQL_JOB_UNHOLD, job->listener,
                                       job->key, diag);
     }
-    return status;
-}
-
-enum status job_store_end(const struct typed_env *env, enum status status,
-                          struct diag *diag)
-{
-    if (status == STATUS_OK)
-        return db_commit(env->db, NULL, diag);
-    db_rollback(env->db);
     return status;
 }

@@ -114,9 +114,8 @@ struct db_value job_ids(const struct jobs *jobs, struct arena *arena);
 
 /** Appends the result of a statement that selects whole jobs. */
 enum status job_store_read(const struct typed_env *env,
-                           enum sql_statement statement,
-                           const struct db_value *params, size_t nparams,
-                           struct jobs *jobs, struct diag *diag) MUST_CHECK;
+                           struct db_statement statement, struct jobs *jobs,
+                           struct diag *diag) MUST_CHECK;
 /** Locks the first jobs that are due by the time `until`, and appends them to
  * the list. Skips jobs that another transaction has locked. */
 enum status job_store_take(const struct typed_env *env, const char *listener,
@@ -185,9 +184,6 @@ enum status job_store_queue_take(const struct typed_env *env,
                                  struct jobs *jobs,
                                  struct diag *diag) MUST_CHECK;
 
-/** Commits if `status` is OK. Otherwise rolls back and returns `status`. */
-enum status job_store_end(const struct typed_env *env, enum status status,
-                          struct diag *diag) MUST_CHECK;
 /** The database's time, plus any offset applied to the host's clock. */
 enum status job_store_now(const struct typed_env *env, int64_t *now,
                           struct diag *diag) MUST_CHECK;

@@ -150,7 +150,7 @@ static enum status read_jobs(const struct typed_env *env,
     if (status != STATUS_OK || r.count == 0)
         return status;
     ids = db_texts(r.ids, r.count);
-    return job_store_read(env, SQL_JOB_BY_IDS, &ids, 1, jobs, diag);
+    return job_store_read(env, SQL(JOB_BY_IDS, ids), jobs, diag);
 }
 
 /* Replaces the waiting jobs by their locked, current rows. A running job is not
@@ -168,7 +168,7 @@ static enum status lock_waiting(const struct typed_env *env, struct jobs *jobs,
     if (waiting.count == 0)
         return STATUS_OK;
     ids = job_ids(&waiting, env->arena);
-    return job_store_read(env, SQL_JOB_LOCK, &ids, 1, jobs, diag);
+    return job_store_read(env, SQL(JOB_LOCK, ids), jobs, diag);
 }
 
 static void fill_lists(const struct typed_env *env, struct job_uniques *uniques,

@@ -252,7 +252,7 @@ enum status typed_emit_write(const struct typed_env *env,
     if (status == STATUS_OK)
         status = job_detail_insert(env, &jobs, diag);
     if (status == STATUS_OK && env->notify && jobs.count > 0)
-        status = notify_send(env->db, env->catalog, diag);
+        status = notify_send(env->db, diag);
     if (status == STATUS_OK)
         status = db_flush(env->db, NULL, diag);
     if (status == STATUS_UNIQUE)

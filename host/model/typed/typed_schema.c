@@ -239,9 +239,7 @@ enum status typed_schema_prepare(const struct typed_env *env,
         status = db_begin_schema(env->db, diag);
         if (status == STATUS_OK)
             status = compare(&c, type->layout, c.is_new, diag);
-        if (status == STATUS_OK)
-            status = db_commit(env->db, NULL, diag);
-        db_rollback(env->db);
+        status = db_end(env->db, status, diag);
     }
     buffer_free(&sql);
     if (status != STATUS_OK || c.difference.status == STATUS_OK ||

@@ -200,7 +200,8 @@ static enum status load_type(const struct typed_env *env,
         const struct db_sql sql = statement(env, SQL_TYPED_ROWS, layout,
                                             l.table);
 
-        status = db_rows_each(env->db, &sql, &param, 1, take_row, &l, diag);
+        status = db_rows_each(env->db, DB_BIND(&sql, param), take_row, &l,
+                              diag);
     }
     map_free(&l.places);
     return status;
@@ -283,7 +284,8 @@ enum status typed_store_page(const struct typed_env *env,
                                 SIZE(TYPED_PAGE_ROWS) * sizeof(*page->entries));
     page->ids = arena_alloc(env->arena,
                             SIZE(TYPED_PAGE_ROWS) * sizeof(*page->ids));
-    return db_rows_each(env->db, &sql, params, 4, take_entry, &paging, diag);
+    return db_rows_each(env->db, DB_BIND_ALL(&sql, params), take_entry, &paging,
+                        diag);
 }
 
 /* --- writing -------------------------------------------------------------- */
@@ -384,7 +386,7 @@ enum status typed_store_delete(const struct typed_env *env,
         const struct db_sql sql = statement(env, SQL_TYPED_DELETE, type->layout,
                                             t);
 
-        status = db_execute(env->db, &sql, &param, 1, NULL, diag);
+        status = db_execute(env->db, DB_BIND(&sql, param), NULL, diag);
     }
     return status;
 }

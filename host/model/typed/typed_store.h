@@ -23,7 +23,6 @@ struct job_routes_access {
 /** The context of the typed store's functions. All fields are borrowed. */
 struct typed_env {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     const struct event_types *types; /* NULL: the scripts are not loaded */
     struct uuid_source *ids;

@@ -89,7 +89,7 @@ enum status host_open(struct application *app,
     host->env.slot = host->options.slot;
     script_watch(app->script, host->options.slot);
     host->env.instance = host->lease.coordinator.id;
-    coordinator_init(&host->lease.coordinator, app->db, app->catalog,
+    coordinator_init(&host->lease.coordinator, app->db,
                      &(struct coordinator_times){
                          .duration = app->settings->lease_duration_us,
                          .heartbeat = app->settings->lease_heartbeat_us,

@@ -106,8 +106,8 @@ static enum status move_saga(struct application *app, struct consumer *c,
 {
     const struct names *names = &app->settings->names;
     int64_t moved;
-    enum status status = saga_table_move(app->db, app->catalog, names,
-                                         c->name.name, &moved, diag);
+    enum status status = saga_table_move(app->db, names, c->name.name, &moved,
+                                         diag);
 
     if (status != STATUS_OK || moved < 0)
         return status;

@@ -20,8 +20,7 @@ static enum status empty_some(struct host *host, const char *projection,
     int64_t deleted, took;
     enum status status;
 
-    status = read_model_off_empty(app->db, app->catalog, projection, &deleted,
-                                  left, diag);
+    status = read_model_off_empty(app->db, projection, &deleted, left, diag);
     took = clock_monotonic() - began;
     if (*left)
         host->fill.rests_until = began + took +
@@ -40,7 +39,7 @@ static enum status switch_until(struct host *host, const char *projection,
 
     *left = false;
     do {
-        status = read_model_switch_on(app->db, app->catalog, projection,
+        status = read_model_switch_on(app->db, projection,
                                       clock_now(&app->clock), switched, diag);
         if (status != STATUS_CONFLICT)
             return status;
@@ -73,7 +72,7 @@ static enum status switch_on(struct host *host, const char *projection,
     host->fill.empties |= !*ready;
     if (!*ready)
         return STATUS_OK;
-    status = read_model_positions_mend(app->db, app->catalog, projection, diag);
+    status = read_model_positions_mend(app->db, projection, diag);
     if (status == STATUS_OK)
         status = switch_until(host, projection, &switched, &left, diag);
     *ready = status == STATUS_OK && !left;
@@ -99,8 +98,8 @@ static enum status is_filled(struct host *host, const char *projection,
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
-        status = read_model_switch_read(app->db, app->catalog, projection,
-                                        &arena, &state, diag);
+        status = read_model_switch_read(app->db, projection, &arena, &state,
+                                        diag);
     db_rollback(app->db);
     *filled = state.filled;
     arena_free(&arena);
@@ -137,7 +136,7 @@ enum status host_keep_source(struct host *host,
         return STATUS_OK;
     status = db_begin(app->db, diag);
     if (status == STATUS_OK)
-        status = read_model_switch_hold(app->db, app->catalog, read, &on, diag);
+        status = read_model_switch_hold(app->db, read, &on, diag);
     db_rollback(app->db);
     return status != STATUS_OK || on ? status
                                      : switch_on(host, read, ready, diag);
@@ -197,8 +196,7 @@ static enum status find_unfilled(struct host *host, struct diag *diag)
     enum status status;
 
     host_fill_forget(host);
-    status = read_model_switch_unfilled(app->db, app->catalog, take_unfilled,
-                                        host, diag);
+    status = read_model_switch_unfilled(app->db, take_unfilled, host, diag);
     host->fill.known = status == STATUS_OK;
     return status;
 }
@@ -222,7 +220,6 @@ enum status host_fill_topics(struct host *host, bool *worked, struct diag *diag)
     struct host_fill *fill = &host->fill;
     struct read_model_fill one = {
         .names = &app->settings->names,
-        .catalog = app->catalog,
         .clock = &app->clock,
         .partitions = app->settings->partitions,
         .notify = app->settings->notify,

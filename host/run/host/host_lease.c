@@ -63,8 +63,7 @@ enum status host_lease_close(struct host *host, struct diag *diag)
 
     if (status != STATUS_OK || host->options.supervised)
         return status;
-    return high_water_mark_leave(host->app->db, host->app->catalog,
-                                 host->env.instance, diag);
+    return high_water_mark_leave(host->app->db, host->env.instance, diag);
 }
 
 /* Saves progress before a handover, so that the new owner need not read
@@ -176,8 +175,8 @@ static enum status consumer_done(const struct consumer *c, int64_t mark,
     enum status status;
 
     checkpoints_init(&stored, c->checkpoints.stored.partitions);
-    status = checkpoint_read(c->env->db, c->env->catalog, c->row.id, c->source,
-                             &stored, &lock, diag);
+    status = checkpoint_read(c->env->db, c->row.id, c->source, &stored, &lock,
+                             diag);
     *done = lock.replay_through == CHECKPOINT_NONE ||
             lock.state != CONSUMER_RUNNING;
     for (int p = 0; status == STATUS_OK && *done && p < stored.partitions &&

@@ -131,8 +131,7 @@ enum status host_live_read_mark(struct host *host, struct host_topic *topic,
     if (host->env.live && readers.first != NULL && !topic->leaped)
         status = read_mark_and_tail(&readers, &mark, diag);
     if (!is_disconnected(status) && (status != STATUS_OK || mark.end < 0))
-        status = high_water_mark_read(host->app->db, host->app->catalog,
-                                      topic->name, &mark, diag);
+        status = high_water_mark_read(host->app->db, topic->name, &mark, diag);
     if (status != STATUS_OK)
         return status;
     topic->leaped = mark.end - topic->served > SIZE(LIVE_TAIL_POSITIONS);

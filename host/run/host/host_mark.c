@@ -64,8 +64,7 @@ enum status host_read_marks(struct host *host, struct diag *diag)
 
     for (size_t i = 0; status == STATUS_OK && i < host->ntopics; i++)
         if (host->topics[i]->table == NULL)
-            status = high_water_mark_read(host->app->db, host->app->catalog,
-                                          host->topics[i]->name,
+            status = high_water_mark_read(host->app->db, host->topics[i]->name,
                                           &host->topics[i]->watch.mark, diag);
     return status;
 }
@@ -190,8 +189,7 @@ enum status host_hold_mark(struct host *host, struct host_topic *topic,
 
         if (host->consumers[i].topic != topic || c->leases.count == 0)
             continue;
-        status = owner_read(host->app->db, host->app->catalog, &c->name, &owner,
-                            diag);
+        status = owner_read(host->app->db, &c->name, &owner, diag);
         if (status == STATUS_OK && owner_allows(&owner, c->declaration.version))
             continue;
         topic->watch.mark.mark = previous;
@@ -214,15 +212,13 @@ static enum status poll_mark(struct host *host, struct host_topic *topic,
     if (!host->options.supervised)
         status = mark_watch_poll(&topic->watch, host->app, diag);
     else if (host_deadlines_need_mark(host, topic))
-        status = high_water_mark_advance(host->app->db, host->app->catalog,
-                                         topic->watch.topic, &topic->watch.mark,
-                                         diag);
+        status = high_water_mark_advance(host->app->db, topic->watch.topic,
+                                         &topic->watch.mark, diag);
     else if (announced)
         status = host_live_read_mark(host, topic, diag);
     else
-        status = high_water_mark_read(host->app->db, host->app->catalog,
-                                      topic->watch.topic, &topic->watch.mark,
-                                      diag);
+        status = high_water_mark_read(host->app->db, topic->watch.topic,
+                                      &topic->watch.mark, diag);
     host->marked_at = topic->marked_at = clock_monotonic();
     if (status == STATUS_OK)
         host_deadlines_end_read(host, topic, began);
@@ -267,8 +263,8 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             status = db_lose(host->app->db, diag);
         }
         if (status == STATUS_OK && appended && topic == host->topics[0])
-            status = mark_follow_counter(host->app->db, host->app->catalog,
-                                         &topic->watch.mark, diag);
+            status = mark_follow_counter(host->app->db, &topic->watch.mark,
+                                         diag);
         if (status == STATUS_OK)
             status = host_hold_mark(host, topic, previous, diag);
     }

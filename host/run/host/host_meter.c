@@ -52,7 +52,7 @@ void host_meter_open(struct host *host)
     m->meter.phase = METER_HOST;
     m->saved_at = clock_monotonic();
     attach(host, &m->meter);
-    m->watch = lock_watch_open(host->app->db, host->app->catalog);
+    m->watch = lock_watch_open(host->app->db);
 }
 
 void host_meter_free(struct host *host)

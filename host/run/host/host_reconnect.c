@@ -26,8 +26,7 @@ static enum status find_rows(const struct consumer *c, bool *registered,
     struct consumer_row row;
     struct checkpoints stored;
     struct checkpoint_lock lock = {.epoch = 0};
-    enum status status = registry_read(env->db, env->catalog, &c->name, &row,
-                                       diag);
+    enum status status = registry_read(env->db, &c->name, &row, diag);
 
     *registered = false;
     *replaced = status == STATUS_OK && row.exists &&
@@ -35,8 +34,7 @@ static enum status find_rows(const struct consumer *c, bool *registered,
     if (status != STATUS_OK || !row.exists || *replaced)
         return status;
     checkpoints_init(&stored, env->partitions);
-    status = checkpoint_read(env->db, env->catalog, row.id, c->source, &stored,
-                             &lock, diag);
+    status = checkpoint_read(env->db, row.id, c->source, &stored, &lock, diag);
     checkpoints_free(&stored);
     *registered = status == STATUS_OK;
     return status == STATUS_REFUSED ? STATUS_OK : status;

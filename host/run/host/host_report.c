@@ -52,8 +52,8 @@ static enum status next_retry(const struct consumer *c, int64_t *next_at,
     leases_init(&all, c->leases.partitions);
     for (int p = 0; p < all.partitions; p++)
         all.mine[all.count++] = p;
-    status = undelivered_next(db, c->env->catalog, c->row.id, c->source, &all,
-                              CHECKPOINT_NONE, next_at, diag);
+    status = undelivered_next(db, c->row.id, c->source, &all, CHECKPOINT_NONE,
+                              next_at, diag);
     leases_free(&all);
     db_rollback(db);
     return status;

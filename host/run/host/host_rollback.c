@@ -23,7 +23,7 @@ static enum status await_owners(struct host *host, struct diag *diag)
     while ((status = reserving_is_obeyed(app, &obeyed, diag)) == STATUS_OK &&
            !obeyed && clock_monotonic() < until && !*host->options.stop) {
         host_pause(host, PAUSE_US);
-        status = instance_refresh(app->db, app->catalog, &host->env.instance, 1,
+        status = instance_refresh(app->db, &host->env.instance, 1,
                                   app->settings->lease_duration_us, &refreshed,
                                   diag);
         if (status != STATUS_OK)

@@ -277,8 +277,8 @@ enum status host_run(struct host *host, const volatile sig_atomic_t *stop,
     enum status status;
 
     if (host->options.wait == NULL)
-        host->wake = wake_open(
-            app->settings, notify_channel(app->db, app->catalog), &app->log);
+        host->wake = wake_open(app->settings, notify_channel(app->db),
+                               &app->log);
     host_meter_open(host);
     host->env.live = true;
     status = run_on(host, stop, diag);

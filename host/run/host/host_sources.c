@@ -58,7 +58,7 @@ static bool may_replay(const struct consumer *c, struct host_consumer *absent)
     if (absent->table_reader.replayed > c->row.epoch)
         return false;
     checkpoints_init(&stored, c->env->partitions);
-    status = checkpoint_read(c->env->db, c->env->catalog, c->row.id,
+    status = checkpoint_read(c->env->db, c->row.id,
                              absent->declared.consumer.source, &stored, &lock,
                              &ignored);
     checkpoints_free(&stored);

@@ -71,7 +71,6 @@ static bool is_read(const struct host *host, const struct host_topic *topic)
 static struct operate_env operate_env_of(const struct host *host)
 {
     return (struct operate_env){.db = host->app->db,
-                                .catalog = host->app->catalog,
                                 .names = host->env.names,
                                 .clock = &host->app->clock};
 }
@@ -148,8 +147,8 @@ static enum status save_notes(struct host *host, struct host_topic *topic,
     }
     if (!due)
         return STATUS_OK;
-    status = source_store_write_notes(host->app->db, host->app->catalog,
-                                      host->env.names, topic->name, &now, diag);
+    status = source_store_write_notes(host->app->db, host->env.names,
+                                      topic->name, &now, diag);
     if (status == STATUS_OK) {
         t->noted = now;
         t->noted_at = clock_monotonic();
@@ -341,12 +340,10 @@ static enum status halt(struct consumer *c, int64_t end, struct diag *diag)
 
     if (status != STATUS_OK || !runs)
         return status;
-    status = registry_set_state(env->db, env->catalog, &c->row, CONSUMER_HALTED,
+    status = registry_set_state(env->db, &c->row, CONSUMER_HALTED,
                                 HALT_MISSING_HISTORY, clock_now(env->clock),
                                 diag);
-    if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
-    db_rollback(env->db);
+    status = db_end(env->db, status, diag);
     if (status != STATUS_OK)
         return status;
     log_write(env->log, LOG_ERROR,

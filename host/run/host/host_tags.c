@@ -36,7 +36,7 @@ static enum status sweep(struct host_tags *tags, const struct tag_index *index,
     enum status status;
 
     do
-        status = event_tags_sweep(index->store, index->db, tags->swept, diag);
+        status = event_tags_sweep(index->db, tags->swept, diag);
     while (status == STATUS_OK && *tags->swept != '\0' &&
            clock_monotonic() < until);
     if (status != STATUS_OK || *tags->swept == '\0')

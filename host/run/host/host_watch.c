@@ -130,8 +130,8 @@ static enum status see_deadlines(struct host *host, struct arena *arena,
     if (host->env.live)
         status = db_lock_wait(app->db, DB_WAIT_SHORT, diag);
     if (status == STATUS_OK)
-        status = deadline_firsts(app->db, app->catalog, seen.types, seen.count,
-                                 first_seen, &seen, diag);
+        status = deadline_firsts(app->db, seen.types, seen.count, first_seen,
+                                 &seen, diag);
     if (!host_awaits_repair(host, status, diag) &&
         !(host->env.live && status == STATUS_CONFLICT))
         return status;
@@ -158,8 +158,7 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
     if (status == STATUS_OK)
         status = application_clock(app, &now, diag);
     if (status == STATUS_OK) {
-        status = registry_states(app->db, app->catalog, state_seen, &seen,
-                                 diag);
+        status = registry_states(app->db, state_seen, &seen, diag);
         if (status == STATUS_OK)
             status = see_deadlines(host, &arena, diag);
         db_rollback(app->db);

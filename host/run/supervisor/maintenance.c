@@ -219,8 +219,7 @@ static enum status connect_once(struct maintenance *maintenance,
     maintenance->connected = status == STATUS_OK;
     if (status == STATUS_OK && maintenance->hearing == NULL)
         maintenance->hearing = wake_open(maintenance->settings,
-                                         notify_channel(app->db, app->catalog),
-                                         &app->log);
+                                         notify_channel(app->db), &app->log);
     return status;
 }
 
@@ -247,9 +246,9 @@ static enum status beat(struct maintenance *maintenance, struct diag *diag)
     for (size_t i = 0; i < count; i++)
         ids[i] = copy[i];
     if (count > 0)
-        status = instance_refresh(
-            maintenance->app.db, maintenance->app.catalog, ids, count,
-            maintenance->settings->lease_duration_us, &refreshed, diag);
+        status = instance_refresh(maintenance->app.db, ids, count,
+                                  maintenance->settings->lease_duration_us,
+                                  &refreshed, diag);
     mem_free(ids);
     mem_free(copy);
     if (status != STATUS_OK)
@@ -301,8 +300,7 @@ static enum status record_exit(struct maintenance *maintenance,
 
     if (status != STATUS_OK)
         return status;
-    return instance_end(maintenance->app.db, maintenance->app.catalog, &id, 1,
-                        diag);
+    return instance_end(maintenance->app.db, &id, 1, diag);
 }
 
 static enum status record_exits(struct maintenance *maintenance,
@@ -488,8 +486,7 @@ static void run(void *arg)
                   "the end of the host could not be recorded: %s",
                   diag.message);
     if (maintenance->connected)
-        (void)!high_water_mark_leave(maintenance->app.db,
-                                     maintenance->app.catalog, maintenance->id,
+        (void)!high_water_mark_leave(maintenance->app.db, maintenance->id,
                                      NULL);
     cleanup_forget(&maintenance->cleanup);
     wake_close(maintenance->hearing);

@@ -25,8 +25,8 @@ static enum status command_digests(struct cleanup_batch *b, int64_t before,
     enum status status = STATUS_OK;
 
     if (optional_tables_can_read(b->app, TABLE_COMMAND_DIGESTS))
-        status = command_digests_expire(b->app->db, b->app->catalog, before,
-                                        SIZE(CLEANUP_BATCH), &deleted, diag);
+        status = command_digests_expire(b->app->db, before, SIZE(CLEANUP_BATCH),
+                                        &deleted, diag);
     b->more |= deleted >= SIZE(CLEANUP_BATCH);
     /* Only a strict application needs privileges on the table. */
     return status == STATUS_PERMANENT && diag->denied ? STATUS_OK : status;
@@ -38,7 +38,7 @@ static enum status command_results(struct cleanup_batch *b, struct diag *diag)
     enum status status = application_clock(b->app, &clock, diag);
 
     if (status == STATUS_OK)
-        status = command_results_expire(b->app->db, b->app->catalog,
+        status = command_results_expire(b->app->db,
                                         clock - b->settings->commands_keep_us,
                                         SIZE(CLEANUP_BATCH), &deleted, diag);
     b->more = deleted >= SIZE(CLEANUP_BATCH);
@@ -57,13 +57,10 @@ static enum status completed_sagas(struct cleanup_batch *b, struct diag *diag)
     if (status == STATUS_OK)
         status = application_clock(app, &clock, diag);
     if (status == STATUS_OK)
-        status = saga_retention_delete(app->db, app->catalog,
-                                       &b->settings->names,
+        status = saga_retention_delete(app->db, &b->settings->names,
                                        clock - b->settings->sagas_keep_us,
                                        SIZE(CLEANUP_SAGA_BATCH), &count, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
+    status = db_end(app->db, status, diag);
     b->more = count == SIZE(CLEANUP_SAGA_BATCH);
     /* Only an application with sagas needs privileges on their tables. */
     return status == STATUS_PERMANENT && diag->denied && count == 0 ? STATUS_OK
@@ -87,8 +84,8 @@ static enum status stack_traces(struct cleanup_batch *b, struct diag *diag)
         enum trace_owner owner = sweep->owner;
 
         if (optional_tables_can_read(app, failure_trace_owner_table(owner)))
-            status = failure_trace_sweep(app->db, app->catalog, sweep,
-                                         SIZE(CLEANUP_BATCH), diag);
+            status = failure_trace_sweep(app->db, sweep, SIZE(CLEANUP_BATCH),
+                                         diag);
         else
             *sweep = (struct trace_sweep){.owner = owner + 1};
         if (sweep->owner == owner)

@@ -113,16 +113,16 @@ static enum status begin(struct compactor *compactor, struct application *app,
     buffer_clear(&compactor->topic.topic);
     if ((db_abilities(app->db) & DB_CAN_SEQUENCE) == 0)
         return STATUS_OK;
-    return high_water_mark_advance(app->db, app->catalog,
-                                   HIGH_WATER_MARK_READ_MODELS, &mark, diag);
+    return high_water_mark_advance(app->db, HIGH_WATER_MARK_READ_MODELS, &mark,
+                                   diag);
 }
 
 static enum status seek(struct compactor *compactor, struct application *app,
                         struct diag *diag)
 {
     bool found;
-    enum status status = compaction_next(app->db, app->catalog,
-                                         &compactor->topic, &found, diag);
+    enum status status = compaction_next(app->db, &compactor->topic, &found,
+                                         diag);
 
     if (status != STATUS_OK)
         return status;
@@ -141,8 +141,8 @@ static enum status delete_some(struct compactor *compactor,
     enum status status = policy_of(compactor, app, &policy, diag);
 
     if (status == STATUS_OK)
-        status = compaction_step(app->db, app->catalog, &policy,
-                                 &compactor->topic, &report, diag);
+        status = compaction_step(app->db, &policy, &compactor->topic, &report,
+                                 diag);
     if (status != STATUS_OK)
         return status;
     compactor->superseded += report.deleted;
@@ -173,8 +173,8 @@ static enum status sweep_some(struct compactor *compactor,
     enum status status = policy_of(compactor, app, &policy, diag);
 
     if (status == STATUS_OK)
-        status = compaction_sweep(app->db, app->catalog, &policy,
-                                  &compactor->topic, &report, diag);
+        status = compaction_sweep(app->db, &policy, &compactor->topic, &report,
+                                  diag);
     if (status != STATUS_OK)
         return status;
     compactor->tombstones += report.deleted;

@@ -102,7 +102,7 @@ enum status mark_keeper_poll(struct mark_keeper *keeper,
                          events->detector.blocked[0] == '\0';
     bool held = false;
     enum status status = high_water_mark_glance(
-        app->db, app->catalog, follows ? &events->detector : NULL, seen, diag);
+        app->db, follows ? &events->detector : NULL, seen, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < HIGH_WATER_MARK_KINDS; i++) {
         struct mark_watch *watch = &keeper->watches[i];

@@ -42,9 +42,8 @@ void mark_watch_forget(struct mark_watch *watch)
 enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                             struct diag *diag)
 {
-    enum status status = high_water_mark_detect(app->db, app->catalog,
-                                                watch->topic, &watch->detector,
-                                                &watch->mark, diag);
+    enum status status = high_water_mark_detect(
+        app->db, watch->topic, &watch->detector, &watch->mark, diag);
 
     if (status == STATUS_OK)
         mark_watch_log(watch, &app->log);

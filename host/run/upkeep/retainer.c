@@ -56,7 +56,7 @@ enum status retainer_step(struct retainer *retainer, struct application *app,
         return STATUS_OK;
     status = application_clock(app, &clock, diag);
     if (status == STATUS_OK)
-        status = retention_step(app->db, app->catalog, policy, clock, later,
+        status = retention_step(app->db, policy, clock, later,
                                 &retainer->retention, &report, diag);
     if (status != STATUS_OK)
         return status;

@@ -247,7 +247,7 @@ enum status columns_read(struct db *db, struct columns *columns,
     const struct db_sql sql = db_sql_make(
         catalog_raw(db_dialect(db), SQL_SCHEMA_COLUMNS), DB_HOST);
 
-    return db_rows_each(db, &sql, NULL, 0, take_column, columns, diag);
+    return db_rows_each(db, DB_BIND(&sql), take_column, columns, diag);
 }
 
 void columns_free(struct columns *columns)

@@ -22,7 +22,7 @@ static enum status raise_last(void *arg, struct text filled, const char *table,
     bool found;
     enum status status;
 
-    status = db_query_int64(last->db, &sql, NULL, 0, &position, &found, diag);
+    status = db_query_int64(last->db, DB_BIND(&sql), &position, &found, diag);
     if (status == STATUS_OK && found && position > last->position) {
         last->position = position;
         last->table = table != NULL ? table : last->shared;
@@ -158,10 +158,7 @@ enum status counters_repair(struct db *db, const struct names *names,
         status = repair_sequence(db, names, TABLE_JOB_REQUESTS,
                                  SQL_SCHEMA_REQUEST_COUNTER_RAISE, report,
                                  diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 /* Refuses checkpoints above the counter, reading in the same order as

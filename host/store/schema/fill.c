@@ -182,7 +182,7 @@ static enum status execute(struct db *db, const struct catalog_name *fill,
                           diag);
     if (status == STATUS_OK) {
         sql = db_sql_make(buffer_text(&text), DB_HOST);
-        status = db_execute(db, &sql, params, nparams, NULL, diag);
+        status = db_execute(db, DB_BIND_N(&sql, params, nparams), NULL, diag);
     }
     buffer_free(&text);
     return status;
@@ -217,7 +217,7 @@ enum status fill_query(struct db *db, const struct names *names,
                           &text, diag);
     if (status == STATUS_OK) {
         sql = db_sql_make(buffer_text(&text), DB_HOST);
-        status = db_query_int64(db, &sql, NULL, 0, value, found, diag);
+        status = db_query_int64(db, DB_BIND(&sql), value, found, diag);
     }
     buffer_free(&text);
     return status;

@@ -11,20 +11,17 @@ static enum status take_line(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status generated_ddl_read(struct db *db, const struct db_sql *query,
-                               const struct db_value *params, size_t nparams,
+enum status generated_ddl_read(struct db *db, struct db_statement statement,
                                struct generated_ddl *ddl, struct diag *diag)
 {
-    return db_rows_each(db, query, params, nparams, take_line, ddl, diag);
+    return db_rows_each(db, statement, take_line, ddl, diag);
 }
 
-enum status generated_ddl_run(struct db *db, const struct db_sql *query,
-                              const struct db_value *params, size_t nparams,
+enum status generated_ddl_run(struct db *db, struct db_statement statement,
                               struct diag *diag)
 {
     struct generated_ddl ddl = {.count = 0};
-    enum status status = generated_ddl_read(db, query, params, nparams, &ddl,
-                                            diag);
+    enum status status = generated_ddl_read(db, statement, &ddl, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < ddl.count; i++) {
         const char *line = ddl.lines[i];

@@ -14,15 +14,13 @@ struct generated_ddl {
 };
 
 /** Runs the query and appends the first column of each row. */
-enum status generated_ddl_read(struct db *db, const struct db_sql *query,
-                               const struct db_value *params, size_t nparams,
+enum status generated_ddl_read(struct db *db, struct db_statement statement,
                                struct generated_ddl *ddl,
                                struct diag *diag) MUST_CHECK;
 
 /** Runs the generated statements, inside db_begin_schema. REFUSED, with the
  * statement, if the database rejects one. */
-enum status generated_ddl_run(struct db *db, const struct db_sql *query,
-                              const struct db_value *params, size_t nparams,
+enum status generated_ddl_run(struct db *db, struct db_statement statement,
                               struct diag *diag) MUST_CHECK;
 
 #endif

@@ -18,11 +18,10 @@ static enum status take_time(void *time_us, struct db_rows *row,
     return STATUS_OK;
 }
 
-enum status installation_time(struct db *db, const struct catalog *catalog,
-                              int64_t *time_us, struct diag *diag)
+enum status installation_time(struct db *db, int64_t *time_us,
+                              struct diag *diag)
 {
-    return db_rows_each(db, catalog_sql(catalog, SQL_INSTALLATION_TIME), NULL,
-                        0, take_time, time_us, diag);
+    return db_rows_each(db, SQL(INSTALLATION_TIME), take_time, time_us, diag);
 }
 
 enum status installation_read(struct installation *installation,
@@ -32,8 +31,7 @@ enum status installation_read(struct installation *installation,
     struct installation now = {.count = 0};
     int64_t time_us = 0;
     char name[48];
-    enum status status = installation_time(state->db, state->catalog, &time_us,
-                                           diag);
+    enum status status = installation_time(state->db, &time_us, diag);
 
     snprintf(name, sizeof(name), "installation %" PRId64, time_us);
     now.id = uuid_v5(&(struct uuid){{0}}, text_of(name));

@@ -9,7 +9,7 @@
 #ifndef HOST_STORE_SCHEMA_INSTALLATION_H
 #define HOST_STORE_SCHEMA_INSTALLATION_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "store/schema/state_table.h"
 
 #define INSTALLATION_KIND "installation" /* in MOONTIDE_STATE */
@@ -25,8 +25,8 @@ struct installation {
     size_t count;
 };
 
-enum status installation_time(struct db *db, const struct catalog *catalog,
-                              int64_t *time_us, struct diag *diag) MUST_CHECK;
+enum status installation_time(struct db *db, int64_t *time_us,
+                              struct diag *diag) MUST_CHECK;
 
 /** Reads the identity, again if it was read before. */
 enum status installation_read(struct installation *installation,

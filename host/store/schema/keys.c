@@ -109,7 +109,7 @@ enum status keys_read(struct db *db, struct keys *keys, struct diag *diag)
     const struct db_sql sql = db_sql_make(
         catalog_raw(db_dialect(db), SQL_SCHEMA_KEYS), DB_HOST);
 
-    return db_rows_each(db, &sql, NULL, 0, take_column, keys, diag);
+    return db_rows_each(db, DB_BIND(&sql), take_column, keys, diag);
 }
 
 void keys_free(struct keys *keys)

@@ -35,7 +35,7 @@ static enum status list(struct new_objects *objects, struct diag *diag)
     if (text.data == NULL)
         return STATUS_OK;
     sql = db_sql_make(text, DB_HOST);
-    return db_rows_each(objects->db, &sql, NULL, 0, take_object, objects, diag);
+    return db_rows_each(objects->db, DB_BIND(&sql), take_object, objects, diag);
 }
 
 enum status new_objects_begin(struct new_objects *objects, struct diag *diag)
@@ -71,7 +71,7 @@ static bool is_empty(struct db *db, const char *table)
     db_print_name(db, table, &text);
     buffer_append_string(&text, " LIMIT 1");
     sql = db_sql_make(buffer_text(&text), DB_HOST);
-    empty = db_query_int64(db, &sql, NULL, 0, &one, &found, NULL) ==
+    empty = db_query_int64(db, DB_BIND(&sql), &one, &found, NULL) ==
                 STATUS_OK &&
             !found;
     buffer_free(&text);

@@ -198,7 +198,8 @@ static enum status check_progress(struct db *db, const struct names *names,
 
     if (status == STATUS_OK) {
         sql = db_sql_make(buffer_text(&text), DB_HOST);
-        status = db_query_int64(db, &sql, &name, 1, &position, &found, diag);
+        status = db_query_int64(db, DB_BIND(&sql, name), &position, &found,
+                                diag);
     }
     if (status == STATUS_OK && found)
         status = diag_set(diag, STATUS_CONFIG,
@@ -234,10 +235,7 @@ static enum status create_table(struct db *db, const struct names *names,
             diag_wrap(diag, "projection \"%s\": cannot create table \"%s\"",
                       table->projection, table->name);
     }
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 enum status query_table_create(struct db *db, const struct query_table *table,

@@ -46,10 +46,8 @@ static enum status take_index(void *arg, struct db_rows *row, struct diag *diag)
 static enum status read_rows(struct plan *p, enum sql_statement statement,
                              db_row_fn fn, struct diag *diag)
 {
-    const struct db_value table = db_string(p->wanted.name);
-
-    return db_rows_each(p->db, catalog_sql(p->change->catalog, statement),
-                        &table, 1, fn, p, diag);
+    return db_rows_each(p->db, DB_BIND(statement, db_string(p->wanted.name)),
+                        fn, p, diag);
 }
 
 static enum status plan_open(struct plan *p,
@@ -141,7 +139,7 @@ static enum status has_users_values(const struct plan *p, const char *column,
     sql = db_sql_make(buffer_text(&text), DB_HOST);
     if (find_index(p, column, true) == NULL &&
         db_shape_find(&p->actual, "state") != NULL)
-        status = db_rows_each(p->db, &sql, NULL, 0, take_state, &sample, diag);
+        status = db_rows_each(p->db, DB_BIND(&sql), take_state, &sample, diag);
     *found = sample.absent;
     buffer_free(&text);
     buffer_free(&sample.member);
@@ -162,7 +160,7 @@ static enum status has_duplicates(const struct plan *p, const char *column,
     print_column(column, &text);
     buffer_append_string(&text, " HAVING count(*) > 1 LIMIT 1");
     sql = db_sql_make(buffer_text(&text), DB_HOST);
-    status = db_query_int64(p->db, &sql, NULL, 0, &count, found, diag);
+    status = db_query_int64(p->db, DB_BIND(&sql), &count, found, diag);
     buffer_free(&text);
     return status;
 }
@@ -362,9 +360,7 @@ static enum status recreate(struct plan *p, const char **done,
     if (status != STATUS_OK || (change->trial && !undoes))
         return status;
     if (p->exists)
-        status = generated_ddl_run(p->db,
-                                   catalog_sql(change->catalog, SQL_TABLE_DROP),
-                                   &table, 1, diag);
+        status = generated_ddl_run(p->db, SQL(TABLE_DROP, table), diag);
     if (status == STATUS_OK && p->exists)
         *done = "recreated";
     if (status == STATUS_OK)

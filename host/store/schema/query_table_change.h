@@ -10,7 +10,6 @@
 
 struct query_table_change {
     struct db *db;
-    const struct catalog *catalog;
     const struct query_table *table;
     bool force; /* allow losing user-created objects and values */
     bool trial; /* only checks; the caller rolls back */

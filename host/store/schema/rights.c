@@ -39,9 +39,9 @@ static enum status each_row(struct survey *s, enum sql_statement statement,
 {
     const struct db_sql sql = db_sql_make(
         catalog_raw(db_dialect(s->db), statement), DB_HOST);
-    const struct db_value value = db_text_value(param);
 
-    return db_rows_each(s->db, &sql, &value, 1, fn, s, diag);
+    return db_rows_each(s->db, DB_BIND(&sql, db_text_value(param)), fn, s,
+                        diag);
 }
 
 static enum status take_gap(void *arg, struct db_rows *row, struct diag *diag)

@@ -35,7 +35,7 @@ static enum status survey_one(void *arg, struct text filled, const char *table,
     const struct db_sql sql = db_sql_make(filled, DB_HOST);
     int64_t current = 0;
     bool found = false;
-    enum status status = db_query_int64(survey->db, &sql, NULL, 0, &current,
+    enum status status = db_query_int64(survey->db, DB_BIND(&sql), &current,
                                         &found, diag);
 
     (void)table;
@@ -81,9 +81,7 @@ static enum status install(struct db *db, const struct names *names,
         if (strcmp(scripts[i].name, routine->script) == 0)
             status = fill_each(scripts[i].text, names, install_one, db, diag);
     }
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+    status = db_end(db, status, diag);
     if (status != STATUS_OK)
         (void)diag_wrap(diag, "cannot install the SQL %s routines",
                         routine->script);

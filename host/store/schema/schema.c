@@ -528,10 +528,7 @@ static enum status make_ready(struct db *db,
     if (status == STATUS_OK && !in_place(&finding))
         status = mend(db, options, &finding, report, diag);
     columns_free(&finding.columns);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 enum status schema_prepare(struct db *db, const struct schema_options *options,
@@ -602,7 +599,7 @@ enum status schema_has_table(struct db *db, const struct names *names,
     int64_t one;
 
     *exists = false;
-    return db_query_int64(db, &sql, &table, 1, &one, exists, diag);
+    return db_query_int64(db, DB_BIND(&sql, table), &one, exists, diag);
 }
 
 enum status schema_lock(struct db *db, struct diag *diag)

@@ -88,11 +88,11 @@ static enum status check_aggregate(struct db *db, const struct names *names,
                                    struct text filled, struct diag *diag)
 {
     const struct db_sql sql = db_sql_make(filled, DB_HOST);
-    const struct db_value param = db_string(own->aggregate_type);
     int64_t shared = 0;
     bool found;
-    enum status status = db_query_int64(db, &sql, &param, 1, &shared, &found,
-                                        diag);
+    enum status status = db_query_int64(
+        db, DB_BIND(&sql, db_string(own->aggregate_type)), &shared, &found,
+        diag);
 
     if (status != STATUS_OK || shared == 0)
         return status;

@@ -11,7 +11,6 @@ struct listing {
 };
 
 enum status state_table_open(struct state_table *state, struct db *db,
-                             const struct catalog *catalog,
                              const struct names *names, struct diag *diag)
 {
     const char *table = names->table[TABLE_STATE];
@@ -19,7 +18,7 @@ enum status state_table_open(struct state_table *state, struct db *db,
     enum status status = schema_has_table(db, names, TABLE_STATE, &exists,
                                           diag);
 
-    *state = (struct state_table){db, catalog, names, false, false};
+    *state = (struct state_table){db, names, false, false};
     if (status == STATUS_OK && exists)
         status = rights_held(db, table, RIGHT_ALL, &state->writable, diag);
     state->readable = state->writable;
@@ -54,8 +53,8 @@ static enum status read_rows(const struct state_table *state,
 
     if (!state->readable)
         return STATUS_OK;
-    return db_rows_each(state->db, catalog_sql(state->catalog, statement),
-                        params, nparams, take_row, list, diag);
+    return db_rows_each(state->db, DB_BIND_N(statement, params, nparams),
+                        take_row, list, diag);
 }
 
 enum status state_table_get(const struct state_table *state, const char *kind,
@@ -91,17 +90,16 @@ enum status state_table_put(const struct state_table *state, const char *kind,
                             const char *name, const char *key,
                             const char *value, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(kind), db_string(name),
-                                      db_string(key), db_string(value)};
-
     if (!state->writable)
         return diag_set(diag, STATUS_CONFIG,
                         "table %s is missing or cannot be written; run "
                         "`moontide schema upgrade`, and grant SELECT, INSERT, "
                         "UPDATE and DELETE on it",
                         state->names->table[TABLE_STATE]);
-    return db_execute(state->db, catalog_sql(state->catalog, SQL_STATE_PUT),
-                      params, 4, NULL, diag);
+    return db_execute(state->db,
+                      SQL(STATE_PUT, db_string(kind), db_string(name),
+                          db_string(key), db_string(value)),
+                      NULL, diag);
 }
 
 enum status state_table_delete(const struct state_table *state,
@@ -115,6 +113,7 @@ enum status state_table_delete(const struct state_table *state,
 
     if (!state->readable)
         return STATUS_OK;
-    return db_execute(state->db, catalog_sql(state->catalog, statement), params,
-                      key != NULL ? 3 : 2, NULL, diag);
+    return db_execute(state->db,
+                      DB_BIND_N(statement, params, key != NULL ? 3 : 2), NULL,
+                      diag);
 }

@@ -18,7 +18,6 @@
 /** Owns nothing. A copy may use another connection of the same user. */
 struct state_table {
     struct db *db;
-    const struct catalog *catalog;
     const struct names *names;
     bool readable, writable;
 };
@@ -30,7 +29,6 @@ struct state_row {
 /** Determines whether the table can be read and written. It creates nothing.
  * It reads the database's catalog, so keep the result between batches. */
 enum status state_table_open(struct state_table *state, struct db *db,
-                             const struct catalog *catalog,
                              const struct names *names,
                              struct diag *diag) MUST_CHECK;
 

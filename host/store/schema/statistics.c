@@ -11,10 +11,10 @@ static enum status find_grown(struct db *db, const struct text *tables,
 {
     struct db_sql sql = db_sql_make(
         catalog_raw(db_dialect(db), SQL_STATISTICS_GROWN), DB_HOST);
-    const struct db_value param = db_texts(tables, count);
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(db, &sql, &param, 1, &rows, diag);
+    enum status status = db_query(db, DB_BIND(&sql, db_texts(tables, count)),
+                                  &rows, diag);
 
     *ngrown = 0;
     if (status != STATUS_OK)
@@ -50,9 +50,7 @@ enum status statistics_refresh(struct db *db, const struct names *names,
     for (size_t i = 0; status == STATUS_OK && i < ngrown; i++)
         status = fill_execute_on(db, tables[grown[i]].data, SQL_STATISTICS_LOOK,
                                  diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+    status = db_end(db, status, diag);
     mem_free(grown);
     mem_free(tables);
     return status;

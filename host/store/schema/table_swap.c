@@ -33,8 +33,8 @@ static enum status read_lines(const struct table_swap *swap,
 {
     const struct db_value params[] = {param(swap->live), param(swap->incoming)};
 
-    return generated_ddl_read(swap->db, catalog_sql(swap->catalog, statement),
-                              params, nparams, lines, diag);
+    return generated_ddl_read(swap->db, DB_BIND_N(statement, params, nparams),
+                              lines, diag);
 }
 
 static enum status run_lines(const struct table_swap *swap,
@@ -44,7 +44,7 @@ static enum status run_lines(const struct table_swap *swap,
     const struct db_value params[] = {param(swap->live), param(swap->incoming),
                                       param(swap->retired)};
     enum status status = generated_ddl_run(
-        swap->db, catalog_sql(swap->catalog, statement), params, nparams, diag);
+        swap->db, DB_BIND_N(statement, params, nparams), diag);
 
     return status == STATUS_REFUSED ? diag_wrap(diag, "%s%s cannot be replaced",
                                                 subject(swap), shown(swap))
@@ -89,8 +89,8 @@ enum status table_swap_prepare(const struct table_swap *swap, struct diag *diag)
 
 enum status table_swap_try(const struct table_swap *swap, struct diag *diag)
 {
-    const struct table_swap there_and_back = {
-        swap->db, swap->catalog, swap->incoming, swap->retired, swap->retired};
+    const struct table_swap there_and_back = {swap->db, swap->incoming,
+                                              swap->retired, swap->retired};
     enum status status;
 
     if ((db_abilities(swap->db) & DB_CAN_UNDO_DDL) == 0)
@@ -111,8 +111,8 @@ enum status table_swap_try(const struct table_swap *swap, struct diag *diag)
 enum status table_swap_run(const struct table_swap *swap, struct diag *diag)
 {
     bool pending;
-    enum status status = table_swap_has(swap->db, swap->catalog, swap->incoming,
-                                        &pending, diag);
+    enum status status = table_swap_has(swap->db, swap->incoming, &pending,
+                                        diag);
 
     if (status != STATUS_OK || !pending)
         return status;
@@ -161,15 +161,14 @@ enum status table_swap_exists(struct db *db, const char *table, bool *exists,
     return status;
 }
 
-enum status table_swap_has(struct db *db, const struct catalog *catalog,
-                           const char *table, bool *exists, struct diag *diag)
+enum status table_swap_has(struct db *db, const char *table, bool *exists,
+                           struct diag *diag)
 {
     int64_t one;
 
     if (table_swap_suffix(table) == NULL)
         return table_swap_exists(db, table, exists, diag);
-    return db_query_int64(db, catalog_sql(catalog, SQL_SWAP_SET_HAS),
-                          (struct db_value[]){param(table), db_null()}, 2, &one,
+    return db_query_int64(db, SQL(SWAP_SET_HAS, param(table), db_null()), &one,
                           exists, diag);
 }
 
@@ -185,11 +184,10 @@ enum status table_swap_drop(struct db *db, const char *table, struct diag *diag)
     return status;
 }
 
-enum status table_swap_discard(struct db *db, const struct catalog *catalog,
-                               const char *table, struct diag *diag)
+enum status table_swap_discard(struct db *db, const char *table,
+                               struct diag *diag)
 {
     if (table_swap_suffix(table) == NULL)
         return table_swap_drop(db, table, diag);
-    return generated_ddl_run(db, catalog_sql(catalog, SQL_SWAP_SET_DROP),
-                             (struct db_value[]){param(table)}, 1, diag);
+    return generated_ddl_run(db, SQL(SWAP_SET_DROP, param(table)), diag);
 }

@@ -10,7 +10,7 @@
 #ifndef HOST_STORE_SCHEMA_TABLE_SWAP_H
 #define HOST_STORE_SCHEMA_TABLE_SWAP_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 
 #define TABLE_SWAP_LIVE_SET "*"
 
@@ -22,7 +22,6 @@ static inline const char *table_swap_suffix(const char *name)
 
 struct table_swap {
     struct db *db;
-    const struct catalog *catalog;
     const char *live;     /* the name that clients query */
     const char *incoming; /* the table that is renamed to `live` */
     const char *retired;  /* the new name of the live table */
@@ -53,14 +52,13 @@ enum status table_swap_snapshots(const struct table_swap *swap,
 enum status table_swap_exists(struct db *db, const char *table, bool *exists,
                               struct diag *diag) MUST_CHECK;
 /** Like table_swap_exists, for a table or any table of a set. */
-enum status table_swap_has(struct db *db, const struct catalog *catalog,
-                           const char *table, bool *exists,
+enum status table_swap_has(struct db *db, const char *table, bool *exists,
                            struct diag *diag) MUST_CHECK;
 /** Drops the table if it exists. It does not accept a set. */
 enum status table_swap_drop(struct db *db, const char *table,
                             struct diag *diag) MUST_CHECK;
 /** Like table_swap_drop, for a table or a set. */
-enum status table_swap_discard(struct db *db, const struct catalog *catalog,
-                               const char *table, struct diag *diag) MUST_CHECK;
+enum status table_swap_discard(struct db *db, const char *table,
+                               struct diag *diag) MUST_CHECK;
 
 #endif

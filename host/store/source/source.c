@@ -93,7 +93,7 @@ enum status source_open(struct source *source, struct diag *diag)
     status = source_store_read(env->db, env->names, topic_name(source->topic),
                                &stored, diag);
     if (status == STATUS_OK)
-        status = source_store_read_notes(env->db, *env->catalog, env->names,
+        status = source_store_read_notes(env->db, env->names,
                                          topic_name(source->topic),
                                          &source->notes, diag);
     if (status != STATUS_OK)

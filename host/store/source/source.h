@@ -27,8 +27,7 @@ struct source_list; /* store/source/source_list.c */
 
 /** What sources need from the application. Everything is borrowed. */
 struct source_env {
-    struct db *db;                        /* the host's database */
-    const struct catalog *const *catalog; /* where the application keeps it */
+    struct db *db; /* the host's database */
     const struct names *names;
     int partitions;
     int64_t poll_min_us, poll_max_us;

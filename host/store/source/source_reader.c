@@ -84,8 +84,8 @@ static enum status query(void *self, struct text text,
     reader->arg = arg;
     if (reader->owned)
         db_deadline(reader->db, clock_monotonic() + QUERY_LIMIT_US);
-    return db_rows_each(reader->db, &sql, params, nparams, take_row, reader,
-                        diag);
+    return db_rows_each(reader->db, DB_BIND_N(&sql, params, nparams), take_row,
+                        reader, diag);
 }
 
 static struct text catalog(void *self, enum source_query which)

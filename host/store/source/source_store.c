@@ -110,24 +110,21 @@ enum status source_store_write(struct db *db, const struct names *names,
 
     if (status == STATUS_OK)
         status = source_store_put(db, names, topic, stored, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 #define NOTE_KIND "source"
 
-enum status
-source_store_read_notes(struct db *db, const struct catalog *catalog,
-                        const struct names *names, const char *topic,
-                        struct source_notes *notes, struct diag *diag)
+enum status source_store_read_notes(struct db *db, const struct names *names,
+                                    const char *topic,
+                                    struct source_notes *notes,
+                                    struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     struct state_table state;
     struct state_row *rows = NULL;
     size_t count = 0;
-    enum status status = state_table_open(&state, db, catalog, names, diag);
+    enum status status = state_table_open(&state, db, names, diag);
 
     *notes = (struct source_notes){.lineage = 0};
     if (status == STATUS_OK)
@@ -162,13 +159,13 @@ static enum status put_note(const struct state_table *state, const char *topic,
                : STATUS_OK;
 }
 
-enum status
-source_store_write_notes(struct db *db, const struct catalog *catalog,
-                         const struct names *names, const char *topic,
-                         const struct source_notes *notes, struct diag *diag)
+enum status source_store_write_notes(struct db *db, const struct names *names,
+                                     const char *topic,
+                                     const struct source_notes *notes,
+                                     struct diag *diag)
 {
     struct state_table state;
-    enum status status = state_table_open(&state, db, catalog, names, diag);
+    enum status status = state_table_open(&state, db, names, diag);
 
     if (status != STATUS_OK || !state.writable)
         return status;
@@ -183,8 +180,5 @@ source_store_write_notes(struct db *db, const struct catalog *catalog,
     if (status == STATUS_OK)
         status = put_note(&state, topic, "disorder",
                           notes->doubts.at[SOURCE_DOUBT_ORDER], diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }

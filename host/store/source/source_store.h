@@ -5,7 +5,7 @@
 #ifndef HOST_STORE_SOURCE_SOURCE_STORE_H
 #define HOST_STORE_SOURCE_SOURCE_STORE_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "store/schema/names.h"
 #include "store/source/source_anchor.h"
 #include "store/source/source_inspect.h"
@@ -40,18 +40,14 @@ struct source_notes {
     struct source_doubts doubts;
 };
 
-enum status source_store_read_notes(struct db *db,
-                                    const struct catalog *catalog,
-                                    const struct names *names,
+enum status source_store_read_notes(struct db *db, const struct names *names,
                                     const char *topic,
                                     struct source_notes *notes,
                                     struct diag *diag) MUST_CHECK;
 
 /** Writes the known values, in a transaction of its own. Does nothing if the
  * state table cannot be written. */
-enum status source_store_write_notes(struct db *db,
-                                     const struct catalog *catalog,
-                                     const struct names *names,
+enum status source_store_write_notes(struct db *db, const struct names *names,
                                      const char *topic,
                                      const struct source_notes *notes,
                                      struct diag *diag) MUST_CHECK;

@@ -103,7 +103,7 @@ static void run(struct source_watch *w, const struct source_watched *only)
     sql = db_sql_make(buffer_text(&w->sql), DB_HOST);
     if (status == STATUS_OK) {
         db_deadline(w->db, clock_monotonic() + QUERY_LIMIT_US);
-        status = db_rows_each(w->db, &sql, NULL, 0, take_row, w, &ignored);
+        status = db_rows_each(w->db, DB_BIND(&sql), take_row, w, &ignored);
     }
     if (status == STATUS_OK)
         return;

@@ -182,10 +182,11 @@ static enum status read_range(struct event_census *c, struct stretch *s,
     c->filling = s;
     for (size_t t = 0; status == STATUS_OK && t < topic->ntables; t++)
         status = db_rows_each(c->db,
-                              s->listed ? &topic->tables[t].census_rows
-                                        : &topic->tables[t].census,
-                              params, topic->kind->shared ? 4 : 3, take_group,
-                              c, diag);
+                              DB_BIND_N(s->listed
+                                            ? &topic->tables[t].census_rows
+                                            : &topic->tables[t].census,
+                                        params, topic->kind->shared ? 4 : 3),
+                              take_group, c, diag);
     return status;
 }
 

@@ -375,7 +375,7 @@ void event_page_announce(struct topic *topic, struct db *db,
         prepare_query(topic, db, filter, &ahead, ahead.limit, &query, NULL) !=
             STATUS_OK)
         return;
-    db_announce(db, query.sql, query.params, query.nparams);
+    db_announce(db, DB_BIND_N(query.sql, query.params, query.nparams));
     page->announced = ahead;
     note_partitions(page, filter);
 }
@@ -433,8 +433,8 @@ static enum status read_start(const struct topic *topic, struct db *db,
                               struct event_page *page, struct diag *diag)
 {
     struct high_water_mark mark;
-    enum status status = high_water_mark_read(db, topic->catalog,
-                                              topic_name(topic), &mark, diag);
+    enum status status = high_water_mark_read(db, topic_name(topic), &mark,
+                                              diag);
 
     if (status == STATUS_OK)
         page->start = mark.start;
@@ -469,7 +469,8 @@ static enum status read_page(struct topic *topic, struct db *db,
     status = prepare_read(topic, db, filter, &own, page, &query, diag);
     if (status != STATUS_OK)
         return status;
-    status = db_query(db, query.sql, query.params, query.nparams, &rows, diag);
+    status = db_query(db, DB_BIND_N(query.sql, query.params, query.nparams),
+                      &rows, diag);
     if (status != STATUS_OK)
         return status;
     /* If the announced page was larger, its extra rows stay unread. */
@@ -565,8 +566,9 @@ enum status event_page_count(struct topic *topic, struct db *db,
         if (!wanted[t])
             continue;
         fill_params(topic, filter, after, upto, limit - total, params);
-        status = db_query_int64(db, &topic->tables[t].count, params,
-                                COUNT_PARAMS, &matching, &found, diag);
+        status = db_query_int64(
+            db, DB_BIND_N(&topic->tables[t].count, params, COUNT_PARAMS),
+            &matching, &found, diag);
         if (status != STATUS_OK)
             break;
         total += matching;

@@ -89,9 +89,10 @@ static enum status read_type(struct lookup *lookup, struct text type,
     if (lookup->left == 0)
         return STATUS_OK;
     if (lookup->keys == NULL)
-        return db_rows_each(lookup->db, &lookup->positions, params,
-                            key.data != NULL ? 3 : 2, take_position, lookup,
-                            diag);
+        return db_rows_each(
+            lookup->db,
+            DB_BIND_N(&lookup->positions, params, key.data != NULL ? 3 : 2),
+            take_position, lookup, diag);
     for (size_t at = 0;
          status == STATUS_OK && at < lookup->nkeys && lookup->left > 0;
          at += SIZE(SHORTLIST_KEYS)) {
@@ -101,7 +102,8 @@ static enum status read_type(struct lookup *lookup, struct text type,
         params[2] = db_texts(lookup->keys + at, rest < SIZE(SHORTLIST_KEYS)
                                                     ? rest
                                                     : SIZE(SHORTLIST_KEYS));
-        status = db_rows_each(lookup->db, &lookup->positions, params, 3,
+        status = db_rows_each(lookup->db,
+                              DB_BIND_ALL(&lookup->positions, params),
                               take_position, lookup, diag);
     }
     return status;
@@ -135,8 +137,9 @@ static enum status read_every_type(struct lookup *lookup, struct diag *diag)
         buffer_clear(&lookup->type);
         status = read_type(lookup, type, diag);
         if (status == STATUS_OK && lookup->left > 0)
-            status = db_rows_each(lookup->db, &lookup->next_type, &param, 1,
-                                  take_type, lookup, diag);
+            status = db_rows_each(lookup->db,
+                                  DB_BIND(&lookup->next_type, param), take_type,
+                                  lookup, diag);
         type = arena_copy(&arena, buffer_text(&lookup->type));
     }
     arena_free(&arena);

@@ -93,7 +93,8 @@ static enum status read_type(struct lookup *lookup, struct topic *topic,
                                  &table->firsts_text, &table->firsts, diag);
     if (status != STATUS_OK)
         return status;
-    return db_rows_each(db, &table->firsts, params, 2, take_row, lookup, diag);
+    return db_rows_each(db, DB_BIND_ALL(&table->firsts, params), take_row,
+                        lookup, diag);
 }
 
 /* Reads the wanted streams, with one query per aggregate type. */

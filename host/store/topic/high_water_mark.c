@@ -96,8 +96,7 @@ static enum status take_glance(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-enum status high_water_mark_queue(struct db *db, const struct catalog *catalog,
-                                  const char *topic,
+enum status high_water_mark_queue(struct db *db, const char *topic,
                                   struct high_water_mark *mark,
                                   struct diag *diag)
 {
@@ -105,12 +104,11 @@ enum status high_water_mark_queue(struct db *db, const struct catalog *catalog,
                                       db_null()};
 
     *mark = (struct high_water_mark){.end = -1};
-    return db_queue_query(db, catalog_sql(catalog, SQL_MARK_READ), params, 2,
-                          take_mark, mark, -1, diag);
+    return db_queue_query(db, DB_BIND_ALL(SQL_MARK_READ, params), take_mark,
+                          mark, -1, diag);
 }
 
 static enum status glance_at_counters(struct db *db,
-                                      const struct catalog *catalog,
                                       struct high_water_mark *seen,
                                       struct diag *diag)
 {
@@ -118,7 +116,7 @@ static enum status glance_at_counters(struct db *db,
 
     for (enum high_water_mark_kind kind = 0;
          status == STATUS_OK && kind < HIGH_WATER_MARK_KINDS; kind++)
-        status = high_water_mark_queue(db, catalog, high_water_mark_name(kind),
+        status = high_water_mark_queue(db, high_water_mark_name(kind),
                                        &seen[kind], diag);
     if (status == STATUS_OK)
         status = db_flush(db, NULL, diag);
@@ -127,8 +125,7 @@ static enum status glance_at_counters(struct db *db,
 }
 
 enum status
-high_water_mark_glance(struct db *db, const struct catalog *catalog,
-                       const struct mark_detector *follower,
+high_water_mark_glance(struct db *db, const struct mark_detector *follower,
                        struct high_water_mark seen[HIGH_WATER_MARK_KINDS],
                        struct diag *diag)
 {
@@ -138,31 +135,26 @@ high_water_mark_glance(struct db *db, const struct catalog *catalog,
     for (size_t kind = 0; kind < HIGH_WATER_MARK_KINDS; kind++)
         seen[kind] = (struct high_water_mark){.end = -1};
     if (!has_sequence(db))
-        return glance_at_counters(db, catalog, seen, diag);
-    sql = catalog_sql(catalog, SQL_MARK_GLANCE);
+        return glance_at_counters(db, seen, diag);
+    sql = db_sql_of(db, SQL_MARK_GLANCE);
     if (follower == NULL)
-        return db_rows_each(db, sql, NULL, 0, take_glance, seen, diag);
-    status = mark_horizon_begin_follow(db, catalog, follower, diag);
+        return db_rows_each(db, DB_BIND(sql), take_glance, seen, diag);
+    status = mark_horizon_begin_follow(db, follower, diag);
     if (status == STATUS_OK)
-        status = db_queue_query(db, sql, NULL, 0, take_glance, seen, -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+        status = db_queue_query(db, DB_BIND(sql), take_glance, seen, -1, diag);
+    return db_end(db, status, diag);
 }
 
-static enum status read_as(struct db *db, const struct catalog *catalog,
-                           const char *topic, const char *owner,
+static enum status read_as(struct db *db, const char *topic, const char *owner,
                            struct high_water_mark *mark, bool *left,
                            struct diag *diag)
 {
-    const struct db_value params[] = {db_string(topic), db_string(owner)};
     struct high_water_mark read = {0};
     struct db_rows *rows;
     enum status status;
 
-    status = db_query(db, catalog_sql(catalog, SQL_MARK_READ), params, 2, &rows,
-                      diag);
+    status = db_query(db, SQL(MARK_READ, db_string(topic), db_string(owner)),
+                      &rows, diag);
     if (status != STATUS_OK)
         return status;
     status = read_row(rows, topic, &read, left, diag);
@@ -172,30 +164,23 @@ static enum status read_as(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status high_water_mark_read(struct db *db, const struct catalog *catalog,
-                                 const char *topic,
+enum status high_water_mark_read(struct db *db, const char *topic,
                                  struct high_water_mark *mark,
                                  struct diag *diag)
 {
     bool left;
 
-    return read_as(db, catalog, high_water_mark_of(db, topic), NULL, mark,
-                   &left, diag);
+    return read_as(db, high_water_mark_of(db, topic), NULL, mark, &left, diag);
 }
 
-enum status high_water_mark_leave(struct db *db, const struct catalog *catalog,
-                                  const char *owner, struct diag *diag)
+enum status high_water_mark_leave(struct db *db, const char *owner,
+                                  struct diag *diag)
 {
-    const struct db_value param = db_string(owner);
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(db, catalog_sql(catalog, SQL_MARK_LEAVE), &param, 1,
-                          DB_ANY_ROWS, -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+        status = db_write(db, SQL(MARK_LEAVE, db_string(owner)), diag);
+    return db_end(db, status, diag);
 }
 
 enum status high_water_mark_check(const char *topic,
@@ -215,8 +200,8 @@ enum status high_water_mark_check(const char *topic,
 }
 
 /* *moved is false if another host moved the mark first. */
-static enum status move(struct db *db, const struct catalog *catalog,
-                        const char *topic, const struct mark_detector *detector,
+static enum status move(struct db *db, const char *topic,
+                        const struct mark_detector *detector,
                         const struct high_water_mark *mark, bool *moved,
                         struct diag *diag)
 {
@@ -228,18 +213,14 @@ static enum status move(struct db *db, const struct catalog *catalog,
     status = db_begin(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = db_queue(db, catalog_sql(catalog, SQL_MARK_ADVANCE), params, 5, 1,
-                      -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+    status = db_queue(db, DB_BIND_ALL(SQL_MARK_ADVANCE, params), 1, -1, diag);
+    status = db_end(db, status, diag);
     *moved = status == STATUS_OK;
     return status == STATUS_CONFLICT && !db_is_lock_timeout(diag) ? STATUS_OK
                                                                   : status;
 }
 
-static enum status follow_counter(struct db *db, const struct catalog *catalog,
-                                  const char *topic,
+static enum status follow_counter(struct db *db, const char *topic,
                                   struct mark_detector *detector,
                                   struct high_water_mark *mark,
                                   struct diag *diag)
@@ -253,8 +234,8 @@ static enum status follow_counter(struct db *db, const struct catalog *catalog,
         bool moved = false;
         enum status status = known && i == 0
                                  ? STATUS_OK
-                                 : read_as(db, catalog, topic, detector->owner,
-                                           &read, &detector->left, diag);
+                                 : read_as(db, topic, detector->owner, &read,
+                                           &detector->left, diag);
 
         if (status != STATUS_OK)
             return status;
@@ -265,7 +246,7 @@ static enum status follow_counter(struct db *db, const struct catalog *catalog,
             *mark = read;
             return STATUS_OK;
         }
-        status = move(db, catalog, topic, detector, &read, &moved, diag);
+        status = move(db, topic, detector, &read, &moved, diag);
         if (status != STATUS_OK)
             return status;
         if (moved) {
@@ -280,58 +261,51 @@ static enum status follow_counter(struct db *db, const struct catalog *catalog,
                     topic);
 }
 
-enum status high_water_mark_detect(struct db *db, const struct catalog *catalog,
-                                   const char *topic,
+enum status high_water_mark_detect(struct db *db, const char *topic,
                                    struct mark_detector *detector,
                                    struct high_water_mark *mark,
                                    struct diag *diag)
 {
     assert(!db_in_transaction(db));
     if (has_sequence(db))
-        return mark_horizon_advance(db, catalog, high_water_mark_of(db, topic),
-                                    detector, mark, diag);
-    return follow_counter(db, catalog, topic, detector, mark, diag);
+        return mark_horizon_advance(db, high_water_mark_of(db, topic), detector,
+                                    mark, diag);
+    return follow_counter(db, topic, detector, mark, diag);
 }
 
-enum status high_water_mark_advance(struct db *db,
-                                    const struct catalog *catalog,
-                                    const char *topic,
+enum status high_water_mark_advance(struct db *db, const char *topic,
                                     struct high_water_mark *mark,
                                     struct diag *diag)
 {
     struct mark_detector detector = {.blocked = ""};
 
-    return high_water_mark_detect(db, catalog, topic, &detector, mark, diag);
+    return high_water_mark_detect(db, topic, &detector, mark, diag);
 }
 
-enum status high_water_mark_poll(struct db *db, const struct catalog *catalog,
-                                 const char *topic, int64_t *upto,
-                                 struct diag *diag)
+enum status high_water_mark_poll(struct db *db, const char *topic,
+                                 int64_t *upto, struct diag *diag)
 {
     struct high_water_mark mark;
     bool held = false;
     enum status status;
 
     assert(!db_in_transaction(db));
-    status = high_water_mark_read(db, catalog, topic, &mark, diag);
+    status = high_water_mark_read(db, topic, &mark, diag);
     if (status == STATUS_OK && has_sequence(db) && mark.end > mark.mark)
-        status = mark_horizon_held(db, catalog, high_water_mark_of(db, topic),
-                                   &held, diag);
+        status = mark_horizon_held(db, high_water_mark_of(db, topic), &held,
+                                   diag);
     if (status != STATUS_OK)
         return status;
     *upto = held || mark.end < mark.mark ? mark.mark : mark.end;
     return STATUS_OK;
 }
 
-enum status high_water_mark_blocker(struct db *db,
-                                    const struct catalog *catalog,
-                                    const char *topic, struct buffer *out,
-                                    struct diag *diag)
+enum status high_water_mark_blocker(struct db *db, const char *topic,
+                                    struct buffer *out, struct diag *diag)
 {
     if (!has_sequence(db))
         return STATUS_OK;
-    return mark_horizon_blocker(db, catalog, high_water_mark_of(db, topic), out,
-                                diag);
+    return mark_horizon_blocker(db, high_water_mark_of(db, topic), out, diag);
 }
 
 int64_t high_water_mark_readable(const struct db *db,

@@ -8,7 +8,6 @@
 #define HOST_STORE_TOPIC_HIGH_WATER_MARK_H
 
 #include "base/buffer.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 
 struct high_water_mark {
@@ -69,21 +68,18 @@ struct mark_detector {
  * first moves the event store's mark over gapless events, if positions come
  * from a sequence. */
 enum status
-high_water_mark_glance(struct db *db, const struct catalog *catalog,
-                       const struct mark_detector *follower,
+high_water_mark_glance(struct db *db, const struct mark_detector *follower,
                        struct high_water_mark seen[HIGH_WATER_MARK_KINDS],
                        struct diag *diag) MUST_CHECK;
 
 /** Reads a topic's mark row with db_queue_query. The end stays negative until
  * the row arrives, and if high_water_mark_read would return CONFIG. */
-enum status high_water_mark_queue(struct db *db, const struct catalog *catalog,
-                                  const char *topic,
+enum status high_water_mark_queue(struct db *db, const char *topic,
                                   struct high_water_mark *mark,
                                   struct diag *diag) MUST_CHECK;
 
 /** Reads a topic's mark row. CONFIG if the topic has no row. */
-enum status high_water_mark_read(struct db *db, const struct catalog *catalog,
-                                 const char *topic,
+enum status high_water_mark_read(struct db *db, const char *topic,
                                  struct high_water_mark *mark,
                                  struct diag *diag) MUST_CHECK;
 
@@ -98,24 +94,20 @@ enum status high_water_mark_check(const char *topic,
  * compare-and-set in its own short transaction. *mark is the resulting state,
  * even if another host moved it first. REFUSED as for high_water_mark_check.
  */
-enum status high_water_mark_advance(struct db *db,
-                                    const struct catalog *catalog,
-                                    const char *topic,
+enum status high_water_mark_advance(struct db *db, const char *topic,
                                     struct high_water_mark *mark,
                                     struct diag *diag) MUST_CHECK;
 
 /** Like high_water_mark_advance, but keeps state for the next cycle and for the
  * log in `detector`. While another owner has the lease, it only reads the mark
  * and sets detector->left. */
-enum status high_water_mark_detect(struct db *db, const struct catalog *catalog,
-                                   const char *topic,
+enum status high_water_mark_detect(struct db *db, const char *topic,
                                    struct mark_detector *detector,
                                    struct high_water_mark *mark,
                                    struct diag *diag) MUST_CHECK;
 
 /** Releases an owner's leases on all topics. */
-enum status high_water_mark_leave(struct db *db, const struct catalog *catalog,
-                                  const char *owner,
+enum status high_water_mark_leave(struct db *db, const char *owner,
                                   struct diag *diag) MUST_CHECK;
 
 /**
@@ -127,15 +119,13 @@ int64_t high_water_mark_readable(const struct db *db,
 
 /** Like high_water_mark_readable, but outside a transaction it also returns the
  * end if no open transaction could hold a position up to it. */
-enum status high_water_mark_poll(struct db *db, const struct catalog *catalog,
-                                 const char *topic, int64_t *upto,
-                                 struct diag *diag) MUST_CHECK;
+enum status high_water_mark_poll(struct db *db, const char *topic,
+                                 int64_t *upto, struct diag *diag) MUST_CHECK;
 
 /** Appends a description of what keeps the mark below the end, if anything.
  * Writes nothing to the database. */
-enum status high_water_mark_blocker(struct db *db,
-                                    const struct catalog *catalog,
-                                    const char *topic, struct buffer *out,
+enum status high_water_mark_blocker(struct db *db, const char *topic,
+                                    struct buffer *out,
                                     struct diag *diag) MUST_CHECK;
 
 #endif

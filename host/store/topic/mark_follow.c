@@ -7,8 +7,6 @@
 enum status mark_follow_queue(const struct topics *topics, struct db *db,
                               struct diag *diag)
 {
-    const struct db_value no_lease[] = {
-        db_null(), db_integer(0), db_integer(SIZE(MARK_FOLLOW_POSITIONS))};
     struct topic *topic = topics_find(topics, TOPIC_EVENT_STORE);
 
     if (topic == NULL || !topic->appended)
@@ -17,8 +15,10 @@ enum status mark_follow_queue(const struct topics *topics, struct db *db,
     topic->followed = true;
     if ((db_abilities(db) & DB_CAN_SEQUENCE) == 0)
         return STATUS_OK;
-    return db_queue(db, catalog_sql(topic->catalog, SQL_MARK_FOLLOW), no_lease,
-                    3, DB_ANY_ROWS, -1, diag);
+    return db_write(db,
+                    SQL(MARK_FOLLOW, db_null(), db_integer(0),
+                        db_integer(SIZE(MARK_FOLLOW_POSITIONS))),
+                    diag);
 }
 
 bool mark_follow_take(const struct topics *topics)
@@ -30,8 +30,8 @@ bool mark_follow_take(const struct topics *topics)
     return followed;
 }
 
-enum status mark_follow_counter(struct db *db, const struct catalog *catalog,
-                                struct high_water_mark *mark, struct diag *diag)
+enum status mark_follow_counter(struct db *db, struct high_water_mark *mark,
+                                struct diag *diag)
 {
     const int64_t end = high_water_mark_readable(db, mark);
     const struct db_value param = db_integer(end);
@@ -41,11 +41,8 @@ enum status mark_follow_counter(struct db *db, const struct catalog *catalog,
         return STATUS_OK;
     status = db_begin(db, diag);
     if (status == STATUS_OK)
-        status = db_queue(db, catalog_sql(catalog, SQL_MARK_FOLLOW_COUNTER),
-                          &param, 1, DB_ANY_ROWS, -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+        status = db_write(db, SQL(MARK_FOLLOW_COUNTER, param), diag);
+    status = db_end(db, status, diag);
     if (status == STATUS_OK)
         mark->mark = end;
     return status == STATUS_CONFLICT ? STATUS_OK : status;

@@ -21,8 +21,7 @@ bool mark_follow_take(const struct topics *topics);
 /** With a counter, moves the freshly read *mark to its end. It commits alone,
  * so that no batch waits for the mark's row. A conflict leaves the mark
  * unchanged. */
-enum status mark_follow_counter(struct db *db, const struct catalog *catalog,
-                                struct high_water_mark *mark,
+enum status mark_follow_counter(struct db *db, struct high_water_mark *mark,
                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -79,22 +79,18 @@ static enum status take_watch(struct db_rows *rows, const char *topic,
 
 /* Announces the poll that follows each write, so that the driver can send the
  * poll with the COMMIT. */
-static void look_ahead(struct db *db, const struct catalog *catalog,
-                       const char *topic, const char *owner)
+static void look_ahead(struct db *db, const char *topic, const char *owner)
 {
-    const struct db_value params[] = {db_string(topic), db_string(owner)};
-
-    db_announce(db, catalog_sql(catalog, SQL_MARK_WATCH), params, 2);
+    db_announce(db, SQL(MARK_WATCH, db_string(topic), db_string(owner)));
 }
 
-static enum status read_horizon(struct db *db, const struct catalog *catalog,
-                                const char *topic, const char *owner,
-                                struct watch *watch, struct diag *diag)
+static enum status read_horizon(struct db *db, const char *topic,
+                                const char *owner, struct watch *watch,
+                                struct diag *diag)
 {
-    const struct db_value params[] = {db_string(topic), db_string(owner)};
     struct db_rows *rows;
-    enum status status = db_query(db, catalog_sql(catalog, SQL_MARK_WATCH),
-                                  params, 2, &rows, diag);
+    enum status status = db_query(
+        db, SQL(MARK_WATCH, db_string(topic), db_string(owner)), &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -135,16 +131,13 @@ static void name_row(struct db_rows *rows, struct buffer *out)
 }
 
 /* Appends the transactions or sessions in the result, and counts them. */
-static enum status name_all(struct db *db, const struct catalog *catalog,
-                            enum sql_statement statement,
-                            const struct db_value *params, size_t nparams,
+static enum status name_all(struct db *db, struct db_statement statement,
                             size_t *count, struct buffer *out,
                             struct diag *diag)
 {
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(db, catalog_sql(catalog, statement), params,
-                                  nparams, &rows, diag);
+    enum status status = db_query(db, statement, &rows, diag);
 
     *count = 0;
     if (status != STATUS_OK)
@@ -161,14 +154,13 @@ static enum status name_all(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-static enum status name_holders(struct db *db, const struct catalog *catalog,
-                                const char *topic, int64_t horizon,
-                                size_t *count, struct buffer *out,
-                                struct diag *diag)
+static enum status name_holders(struct db *db, const char *topic,
+                                int64_t horizon, size_t *count,
+                                struct buffer *out, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(topic), db_integer(horizon)};
-
-    return name_all(db, catalog, SQL_MARK_HOLDERS, params, 2, count, out, diag);
+    return name_all(db,
+                    SQL(MARK_HOLDERS, db_string(topic), db_integer(horizon)),
+                    count, out, diag);
 }
 
 static void blocked_by_holders(const struct watch *watch, const char *holders,
@@ -194,16 +186,13 @@ static void blocked_by_cache(const struct watch *watch, const char *topic,
                   topic, watch->cache, watch->mark.mark, watch->sequence);
 }
 
-static enum status blocked_by_sessions(struct db *db,
-                                       const struct catalog *catalog,
-                                       const char *topic,
+static enum status blocked_by_sessions(struct db *db, const char *topic,
                                        const struct watch *watch,
                                        struct buffer *out, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(topic)};
     struct buffer names = BUFFER_EMPTY;
     size_t count;
-    enum status status = name_all(db, catalog, SQL_MARK_SESSIONS, params, 1,
+    enum status status = name_all(db, SQL(MARK_SESSIONS, db_string(topic)),
                                   &count, &names, diag);
 
     if (status == STATUS_OK && count > 0)
@@ -220,12 +209,12 @@ static enum status blocked_by_sessions(struct db *db,
 /* --- moving -------------------------------------------------------------- */
 
 /* Commits if `status` is OK, and otherwise rolls back. */
-static enum status end(struct db *db, const struct catalog *catalog,
-                       const char *topic, const struct mark_detector *detector,
-                       enum status status, struct diag *diag)
+static enum status end(struct db *db, const char *topic,
+                       const struct mark_detector *detector, enum status status,
+                       struct diag *diag)
 {
     if (status == STATUS_OK) {
-        look_ahead(db, catalog, topic, detector->owner);
+        look_ahead(db, topic, detector->owner);
         status = db_commit(db, NULL, diag);
     }
     db_rollback(db);
@@ -237,8 +226,8 @@ static enum status end(struct db *db, const struct catalog *catalog,
 /* Records the pending end and horizon. The order matters: first the end is
  * read, then the transaction id is taken, and only then the snapshot that is
  * compared with that id. */
-static enum status pend(struct db *db, const struct catalog *catalog,
-                        const char *topic, const struct mark_detector *detector,
+static enum status pend(struct db *db, const char *topic,
+                        const struct mark_detector *detector,
                         const struct watch *watch, struct diag *diag)
 {
     const struct db_value params[] = {
@@ -248,16 +237,14 @@ static enum status pend(struct db *db, const struct catalog *catalog,
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(db, catalog_sql(catalog, SQL_MARK_OWN), NULL, 0,
-                          DB_ANY_ROWS, 0, diag);
+        status = db_queue(db, SQL(MARK_OWN), DB_ANY_ROWS, 0, diag);
     if (status == STATUS_OK)
-        status = db_queue(db, catalog_sql(catalog, SQL_MARK_PEND), params, 5,
-                          DB_ANY_ROWS, 0, diag);
-    return end(db, catalog, topic, detector, status, diag);
+        status = db_queue(db, DB_BIND_ALL(SQL_MARK_PEND, params), DB_ANY_ROWS,
+                          0, diag);
+    return end(db, topic, detector, status, diag);
 }
 
-static enum status settle(struct db *db, const struct catalog *catalog,
-                          const char *topic,
+static enum status settle(struct db *db, const char *topic,
                           const struct mark_detector *detector,
                           const struct watch *watch, struct diag *diag)
 {
@@ -270,13 +257,12 @@ static enum status settle(struct db *db, const struct catalog *catalog,
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(db, catalog_sql(catalog, SQL_MARK_SETTLE), params, 6,
-                          DB_ANY_ROWS, 0, diag);
-    return end(db, catalog, topic, detector, status, diag);
+        status = db_queue(db, DB_BIND_ALL(SQL_MARK_SETTLE, params), DB_ANY_ROWS,
+                          0, diag);
+    return end(db, topic, detector, status, diag);
 }
 
 enum status mark_horizon_begin_follow(struct db *db,
-                                      const struct catalog *catalog,
                                       const struct mark_detector *detector,
                                       struct diag *diag)
 {
@@ -286,16 +272,16 @@ enum status mark_horizon_begin_follow(struct db *db,
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(db, catalog_sql(catalog, SQL_MARK_FOLLOW), params, 3,
-                          DB_ANY_ROWS, 0, diag);
+        status = db_queue(db, DB_BIND_ALL(SQL_MARK_FOLLOW, params), DB_ANY_ROWS,
+                          0, diag);
     return status;
 }
 
-static enum status repair(struct db *db, const struct catalog *catalog,
-                          struct mark_detector *detector, struct diag *diag)
+static enum status repair(struct db *db, struct mark_detector *detector,
+                          struct diag *diag)
 {
-    enum status status = db_script(
-        db, catalog_sql(catalog, SQL_MARK_REPAIR)->text, DB_HOST, diag);
+    enum status status = db_script(db, db_sql_of(db, SQL_MARK_REPAIR)->text,
+                                   DB_HOST, diag);
 
     detector->repaired = status == STATUS_OK;
     return status;
@@ -310,8 +296,8 @@ static void set_blocked(struct mark_detector *detector,
 
 /* Checks for holders of the sequence's lock, the only transactions that must be
  * awaited. If there are none, moves the mark and sets *again. */
-static enum status ask(struct db *db, const struct catalog *catalog,
-                       const char *topic, struct mark_detector *detector,
+static enum status ask(struct db *db, const char *topic,
+                       struct mark_detector *detector,
                        const struct watch *watch, bool *again,
                        struct diag *diag)
 {
@@ -324,12 +310,12 @@ static enum status ask(struct db *db, const struct catalog *catalog,
     if (detector->asked_at != 0 && now - detector->asked_at < ASK_PAUSE)
         return STATUS_OK;
     detector->asked_at = now;
-    status = name_holders(db, catalog, topic, watch->pending_horizon, &count,
-                          &holders, diag);
+    status = name_holders(db, topic, watch->pending_horizon, &count, &holders,
+                          diag);
     if (status == STATUS_OK && count == 0) {
         *again = true;
         detector->asked_at = 0;
-        status = settle(db, catalog, topic, detector, watch, diag);
+        status = settle(db, topic, detector, watch, diag);
     } else if (status == STATUS_OK) {
         blocked_by_holders(watch, holders.data, &sentence);
         set_blocked(detector, &sentence);
@@ -342,8 +328,8 @@ static enum status ask(struct db *db, const struct catalog *catalog,
 /* Sets *holds if the sequence can hand out positions out of order: its CACHE is
  * above 1, or a session from before the repair is still open. Once those
  * sessions have ended, they need no further checks. */
-static enum status guard(struct db *db, const struct catalog *catalog,
-                         const char *topic, struct mark_detector *detector,
+static enum status guard(struct db *db, const char *topic,
+                         struct mark_detector *detector,
                          const struct watch *watch, bool *holds,
                          struct diag *diag)
 {
@@ -353,8 +339,7 @@ static enum status guard(struct db *db, const struct catalog *catalog,
     if (watch->cache != 1)
         blocked_by_cache(watch, topic, &sentence);
     else if (strcmp(watch->repaired, detector->outlived) != 0)
-        status = blocked_by_sessions(db, catalog, topic, watch, &sentence,
-                                     diag);
+        status = blocked_by_sessions(db, topic, watch, &sentence, diag);
     *holds = sentence.len > 0;
     if (status == STATUS_OK && *holds)
         set_blocked(detector, &sentence);
@@ -365,8 +350,8 @@ static enum status guard(struct db *db, const struct catalog *catalog,
 }
 
 /* Runs one round. *again is true if another poll may make progress. */
-static enum status round_once(struct db *db, const struct catalog *catalog,
-                              const char *topic, struct mark_detector *detector,
+static enum status round_once(struct db *db, const char *topic,
+                              struct mark_detector *detector,
                               const struct watch *watch, bool *again,
                               struct diag *diag)
 {
@@ -375,21 +360,20 @@ static enum status round_once(struct db *db, const struct catalog *catalog,
 
     *again = watch->cache != 1 && detector->may_repair;
     if (*again)
-        return repair(db, catalog, detector, diag);
-    status = guard(db, catalog, topic, detector, watch, &holds, diag);
+        return repair(db, detector, diag);
+    status = guard(db, topic, detector, watch, &holds, diag);
     if (status != STATUS_OK || holds)
         return status;
     if (is_waiting(watch))
-        return ask(db, catalog, topic, detector, watch, again, diag);
+        return ask(db, topic, detector, watch, again, diag);
     *again = true;
-    return pend(db, catalog, topic, detector, watch, diag);
+    return pend(db, topic, detector, watch, diag);
 }
 
 /* Moves the mark straight to the end that the caller has seen, if nothing
  * blocked the mark within the last FREE_US. The statement itself checks the
  * mark, the lease and the sequence. Sets *target if the move was attempted. */
-static enum status move_to_end(struct db *db, const struct catalog *catalog,
-                               const char *topic,
+static enum status move_to_end(struct db *db, const char *topic,
                                struct mark_detector *detector, int64_t *target,
                                struct diag *diag)
 {
@@ -405,16 +389,14 @@ static enum status move_to_end(struct db *db, const struct catalog *catalog,
         seen.mark.end - seen.mark.mark <= SIZE(MARK_FOLLOW_POSITIONS)) {
         /* A gap is usually an append that commits before the next cycle. */
         *target = seen.mark.mark + 1;
-        return end(db, catalog, topic, detector,
-                   mark_horizon_begin_follow(db, catalog, detector, diag),
-                   diag);
+        return end(db, topic, detector,
+                   mark_horizon_begin_follow(db, detector, diag), diag);
     }
     *target = seen.mark.end;
-    return pend(db, catalog, topic, detector, &seen, diag);
+    return pend(db, topic, detector, &seen, diag);
 }
 
-enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
-                                 const char *topic,
+enum status mark_horizon_advance(struct db *db, const char *topic,
                                  struct mark_detector *detector,
                                  struct high_water_mark *mark,
                                  struct diag *diag)
@@ -422,12 +404,10 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
     struct watch watch = {.cache = 1};
     int64_t target = INT64_MAX;
     bool again = true;
-    enum status status = move_to_end(db, catalog, topic, detector, &target,
-                                     diag);
+    enum status status = move_to_end(db, topic, detector, &target, diag);
 
     if (status == STATUS_OK)
-        status = read_horizon(db, catalog, topic, detector->owner, &watch,
-                              diag);
+        status = read_horizon(db, topic, detector->owner, &watch, diag);
     if (watch.mark.end < target)
         target = watch.mark.end;
     for (int i = 0; status == STATUS_OK && i < ADVANCE_ROUNDS; i++) {
@@ -441,11 +421,10 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
             detector->blocked[0] = '\0';
             break;
         }
-        status = round_once(db, catalog, topic, detector, &watch, &again, diag);
+        status = round_once(db, topic, detector, &watch, &again, diag);
         if (status != STATUS_OK || !again)
             break;
-        status = read_horizon(db, catalog, topic, detector->owner, &watch,
-                              diag);
+        status = read_horizon(db, topic, detector->owner, &watch, diag);
     }
     if (status != STATUS_OK)
         return status;
@@ -459,27 +438,26 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
 
 /* --- for readers --------------------------------------------------------- */
 
-enum status mark_horizon_held(struct db *db, const struct catalog *catalog,
-                              const char *topic, bool *held, struct diag *diag)
+enum status mark_horizon_held(struct db *db, const char *topic, bool *held,
+                              struct diag *diag)
 {
     struct buffer holders = BUFFER_EMPTY;
     size_t count = 0;
-    enum status status = name_holders(db, catalog, topic, INT64_MAX, &count,
-                                      &holders, diag);
+    enum status status = name_holders(db, topic, INT64_MAX, &count, &holders,
+                                      diag);
 
     *held = count > 0;
     buffer_free(&holders);
     return status;
 }
 
-enum status mark_horizon_blocker(struct db *db, const struct catalog *catalog,
-                                 const char *topic, struct buffer *out,
-                                 struct diag *diag)
+enum status mark_horizon_blocker(struct db *db, const char *topic,
+                                 struct buffer *out, struct diag *diag)
 {
     struct buffer holders = BUFFER_EMPTY;
     struct watch watch = {.cache = 1};
     size_t count = 0;
-    enum status status = read_horizon(db, catalog, topic, NULL, &watch, diag);
+    enum status status = read_horizon(db, topic, NULL, &watch, diag);
 
     if (status != STATUS_OK || watch.mark.end <= watch.mark.mark)
         return status;
@@ -490,12 +468,11 @@ enum status mark_horizon_blocker(struct db *db, const struct catalog *catalog,
     if (watch.repaired[0] != '\0') {
         size_t before = out->len;
 
-        status = blocked_by_sessions(db, catalog, topic, &watch, out, diag);
+        status = blocked_by_sessions(db, topic, &watch, out, diag);
         if (status != STATUS_OK || out->len > before)
             return status;
     }
-    status = name_holders(db, catalog, topic, INT64_MAX, &count, &holders,
-                          diag);
+    status = name_holders(db, topic, INT64_MAX, &count, &holders, diag);
     if (status == STATUS_OK && count > 0)
         blocked_by_holders(&watch, holders.data, out);
     buffer_free(&holders);

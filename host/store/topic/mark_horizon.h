@@ -17,27 +17,24 @@
 
 #include "store/topic/high_water_mark.h"
 
-enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
-                                 const char *topic,
+enum status mark_horizon_advance(struct db *db, const char *topic,
                                  struct mark_detector *detector,
                                  struct high_water_mark *mark,
                                  struct diag *diag) MUST_CHECK;
 
 /** Whether any transaction that has drawn a position is open. */
-enum status mark_horizon_held(struct db *db, const struct catalog *catalog,
-                              const char *topic, bool *held,
+enum status mark_horizon_held(struct db *db, const char *topic, bool *held,
                               struct diag *diag) MUST_CHECK;
 
 /** Appends a description of what keeps the mark below the end, if anything. */
-enum status mark_horizon_blocker(struct db *db, const struct catalog *catalog,
-                                 const char *topic, struct buffer *out,
+enum status mark_horizon_blocker(struct db *db, const char *topic,
+                                 struct buffer *out,
                                  struct diag *diag) MUST_CHECK;
 
 /** Begins a transaction, and queues the move of the event store's mark over
  * gapless events, which waits for no other transaction. The caller commits or
  * rolls back. */
 enum status mark_horizon_begin_follow(struct db *db,
-                                      const struct catalog *catalog,
                                       const struct mark_detector *detector,
                                       struct diag *diag) MUST_CHECK;
 

@@ -6,15 +6,14 @@
 #ifndef HOST_STORE_TOPIC_NOTIFY_H
 #define HOST_STORE_TOPIC_NOTIFY_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 
 /** Returns the query for listener_open, or "" if the database has no
  * notification channels. */
-struct text notify_channel(const struct db *db, const struct catalog *catalog);
+struct text notify_channel(const struct db *db);
 
 /** Queues the notification in the current transaction. Repeating it has no
  * further effect. */
-enum status notify_send(struct db *db, const struct catalog *catalog,
-                        struct diag *diag) MUST_CHECK;
+enum status notify_send(struct db *db, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -240,8 +240,8 @@ enum status page_cache_load_with_mark(struct page_cache *cache,
 {
     struct event_page page = {.fits = range->limit};
     int64_t readable;
-    enum status status = high_water_mark_queue(db, topic->catalog,
-                                               topic_name(topic), mark, diag);
+    enum status status = high_water_mark_queue(db, topic_name(topic), mark,
+                                               diag);
 
     if (status == STATUS_OK)
         status = event_page_read(topic, db, filter, range, &page, diag);

@@ -54,9 +54,8 @@ enum status previous_messages_link(const struct topic *topic, struct db *db,
                 &added);
     }
     params[1] = db_integers(positions, lookup.indexes.count);
-    status = db_rows_each(db,
-                          catalog_sql(topic->catalog, SQL_READ_MODEL_PREVIOUS),
-                          params, 2, take_row, &lookup, diag);
+    status = db_rows_each(db, DB_BIND_ALL(SQL_READ_MODEL_PREVIOUS, params),
+                          take_row, &lookup, diag);
     for (size_t i = 0; i < count; i++)
         messages[i]->previous = lookup.found[map_get(
             &lookup.indexes, bytes_of(&messages[i]->position))];

@@ -13,7 +13,6 @@ struct read_model_topic {
 struct read_model_topics {
     char *dialect;
     const struct names *names;
-    const struct catalog *catalog;
     int partitions;
     struct read_model_topic *first;
 };
@@ -42,7 +41,6 @@ const char *read_model_topic_projection(const char *topic)
 
 struct read_model_topics *read_model_topics_new(const char *dialect,
                                                 const struct names *names,
-                                                const struct catalog *catalog,
                                                 int partitions)
 {
     struct read_model_topics *topics = mem_alloc(sizeof(*topics));
@@ -50,7 +48,6 @@ struct read_model_topics *read_model_topics_new(const char *dialect,
     *topics = (struct read_model_topics){
         .dialect = mem_copy_text(dialect, strlen(dialect)),
         .names = names,
-        .catalog = catalog,
         .partitions = partitions,
     };
     return topics;
@@ -89,8 +86,7 @@ static struct topic *open_topic(struct read_model_topics *topics,
     topic->topic.label = read_model_topic_projection(topic->name);
     topic_add_tables(&topic->topic, &read_model_kind, topics->names, 1);
     if (topic_open(&topic->topic, &read_model_kind, topics->dialect,
-                   topics->names, topics->catalog, topics->partitions,
-                   NULL) != STATUS_OK) {
+                   topics->names, topics->partitions, NULL) != STATUS_OK) {
         topic_free(topic);
         return NULL;
     }

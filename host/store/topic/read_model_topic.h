@@ -10,7 +10,7 @@
 #ifndef HOST_STORE_TOPIC_READ_MODEL_TOPIC_H
 #define HOST_STORE_TOPIC_READ_MODEL_TOPIC_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "store/schema/names.h"
 #include "store/topic/topic.h"
 
@@ -23,7 +23,6 @@ const char *read_model_topic_projection(const char *topic);
 /** Catalog and names are borrowed. */
 struct read_model_topics *read_model_topics_new(const char *dialect,
                                                 const struct names *names,
-                                                const struct catalog *catalog,
                                                 int partitions);
 /** NULL is allowed. */
 void read_model_topics_free(struct read_model_topics *topics);

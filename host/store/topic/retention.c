@@ -17,14 +17,11 @@ struct choice {
 };
 
 /* Finds the newest message that exceeds max_rows. */
-static enum status find_goal(struct db *db, const struct catalog *catalog,
+static enum status find_goal(struct db *db,
                              const struct retention_policy *policy,
                              const struct high_water_mark *mark,
                              struct retention *retention, struct diag *diag)
 {
-    const struct db_value params[] = {db_integer(mark->start),
-                                      db_integer(mark->mark),
-                                      db_integer(policy->max_rows)};
     int64_t goal;
     bool found;
     enum status status;
@@ -32,8 +29,11 @@ static enum status find_goal(struct db *db, const struct catalog *catalog,
     /* A range cannot hold more messages than positions. */
     if (mark->mark - mark->start <= policy->max_rows)
         return STATUS_OK;
-    status = db_query_int64(db, catalog_sql(catalog, SQL_RETENTION_GOAL),
-                            params, 3, &goal, &found, diag);
+    status = db_query_int64(db,
+                            SQL(RETENTION_GOAL, db_integer(mark->start),
+                                db_integer(mark->mark),
+                                db_integer(policy->max_rows)),
+                            &goal, &found, diag);
     if (status == STATUS_OK && found)
         retention->goal = goal;
     return status;
@@ -41,9 +41,8 @@ static enum status find_goal(struct db *db, const struct catalog *catalog,
 
 /* Finds how many of the oldest RETENTION_BATCH messages exceed the age or row
  * limit. */
-static enum status choose(struct db *db, const struct catalog *catalog,
-                          const struct retention_policy *policy, int64_t now_us,
-                          const struct retention *retention,
+static enum status choose(struct db *db, const struct retention_policy *policy,
+                          int64_t now_us, const struct retention *retention,
                           struct choice *choice, struct diag *diag)
 {
     const struct db_value params[] = {
@@ -57,57 +56,55 @@ static enum status choose(struct db *db, const struct catalog *catalog,
     bool found;
 
     choice->wanted = choice->mark.start;
-    return db_query_int64(db, catalog_sql(catalog, SQL_RETENTION_BATCH), params,
-                          5, &choice->wanted, &found, diag);
+    return db_query_int64(db, DB_BIND_ALL(SQL_RETENTION_BATCH, params),
+                          &choice->wanted, &found, diag);
 }
 
-static enum status find_slowest(struct db *db, const struct catalog *catalog,
-                                int64_t *slowest, struct diag *diag)
+static enum status find_slowest(struct db *db, int64_t *slowest,
+                                struct diag *diag)
 {
-    const struct db_value param = db_string(TOPIC_EVENT_CAPTURE);
     bool found;
     enum status status;
 
-    status = db_query_int64(db, catalog_sql(catalog, SQL_RETENTION_SLOWEST),
-                            &param, 1, slowest, &found, diag);
+    status = db_query_int64(
+        db, SQL(RETENTION_SLOWEST, db_string(TOPIC_EVENT_CAPTURE)), slowest,
+        &found, diag);
     if (!found)
         *slowest = INT64_MAX;
     return status;
 }
 
-static enum status move_start(struct db *db, const struct catalog *catalog,
-                              int64_t start, struct diag *diag)
+static enum status move_start(struct db *db, int64_t start, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(TOPIC_EVENT_CAPTURE),
-                                      db_integer(start)};
-
-    return db_execute(db, catalog_sql(catalog, SQL_RETENTION_START), params, 2,
-                      NULL, diag);
+    return db_execute(
+        db,
+        SQL(RETENTION_START, db_string(TOPIC_EVENT_CAPTURE), db_integer(start)),
+        NULL, diag);
 }
 
-static enum status decide(struct db *db, const struct catalog *catalog,
-                          const struct retention_policy *policy, int64_t now_us,
-                          bool counted, struct retention *retention,
+static enum status decide(struct db *db, const struct retention_policy *policy,
+                          int64_t now_us, bool counted,
+                          struct retention *retention,
                           struct retention_report *report, struct diag *diag)
 {
-    const struct db_value param = db_string(TOPIC_EVENT_CAPTURE);
     struct choice choice;
     int64_t held, start;
     bool found;
     enum status status;
 
     /* The lock makes a concurrent subscriber see the new start. */
-    status = db_query_int64(db, catalog_sql(catalog, SQL_RETENTION_LOCK),
-                            &param, 1, &held, &found, diag);
+    status = db_query_int64(db,
+                            SQL(RETENTION_LOCK, db_string(TOPIC_EVENT_CAPTURE)),
+                            &held, &found, diag);
     if (status == STATUS_OK)
-        status = high_water_mark_read(db, catalog, TOPIC_EVENT_CAPTURE,
-                                      &choice.mark, diag);
+        status = high_water_mark_read(db, TOPIC_EVENT_CAPTURE, &choice.mark,
+                                      diag);
     if (status == STATUS_OK && counted && policy->max_rows > 0)
-        status = find_goal(db, catalog, policy, &choice.mark, retention, diag);
+        status = find_goal(db, policy, &choice.mark, retention, diag);
     if (status == STATUS_OK)
-        status = choose(db, catalog, policy, now_us, retention, &choice, diag);
+        status = choose(db, policy, now_us, retention, &choice, diag);
     if (status == STATUS_OK)
-        status = find_slowest(db, catalog, &choice.slowest, diag);
+        status = find_slowest(db, &choice.slowest, diag);
     if (status != STATUS_OK)
         return status;
     start = choice.wanted;
@@ -120,21 +117,19 @@ static enum status decide(struct db *db, const struct catalog *catalog,
     report->passed = start > choice.slowest;
     report->start = start;
     report->more = start == choice.wanted;
-    return move_start(db, catalog, start, diag);
+    return move_start(db, start, diag);
 }
 
 /* Deletes rows up to the committed topic_start. It continues where the last
  * sweep ended, so it never scans deleted rows. */
-static enum status sweep(struct db *db, const struct catalog *catalog,
-                         struct retention *retention,
+static enum status sweep(struct db *db, struct retention *retention,
                          struct retention_report *report, struct diag *diag)
 {
-    const struct db_value params[] = {db_integer(retention->swept),
-                                      db_integer(report->start),
-                                      db_integer(SIZE(RETENTION_BATCH))};
-    enum status status = db_execute(db,
-                                    catalog_sql(catalog, SQL_RETENTION_DELETE),
-                                    params, 3, &report->deleted, diag);
+    enum status status = db_execute(
+        db,
+        SQL(RETENTION_DELETE, db_integer(retention->swept),
+            db_integer(report->start), db_integer(SIZE(RETENTION_BATCH))),
+        &report->deleted, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -145,17 +140,7 @@ static enum status sweep(struct db *db, const struct catalog *catalog,
     return STATUS_OK;
 }
 
-static enum status end(struct db *db, enum status status, struct diag *diag)
-{
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    if (status != STATUS_OK)
-        db_rollback(db);
-    return status;
-}
-
-enum status retention_step(struct db *db, const struct catalog *catalog,
-                           const struct retention_policy *policy,
+enum status retention_step(struct db *db, const struct retention_policy *policy,
                            int64_t now_us, bool counted,
                            struct retention *retention,
                            struct retention_report *report, struct diag *diag)
@@ -167,14 +152,12 @@ enum status retention_step(struct db *db, const struct catalog *catalog,
     status = db_begin(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = end(
-        db,
-        decide(db, catalog, policy, now_us, counted, retention, report, diag),
-        diag);
+    status = db_end(
+        db, decide(db, policy, now_us, counted, retention, report, diag), diag);
     if (status != STATUS_OK || retention->swept >= report->start)
         return status;
     status = db_begin(db, diag);
     if (status != STATUS_OK)
         return status;
-    return end(db, sweep(db, catalog, retention, report, diag), diag);
+    return db_end(db, sweep(db, retention, report, diag), diag);
 }

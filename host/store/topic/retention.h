@@ -7,7 +7,6 @@
 #ifndef HOST_STORE_TOPIC_RETENTION_H
 #define HOST_STORE_TOPIC_RETENTION_H
 
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 
 struct retention_policy {
@@ -36,8 +35,7 @@ struct retention_report {
  * entry per kept row; otherwise the previous goal applies. Ages are measured
  * from `now_us`. Rows left by an interrupted batch are deleted first.
  */
-enum status retention_step(struct db *db, const struct catalog *catalog,
-                           const struct retention_policy *policy,
+enum status retention_step(struct db *db, const struct retention_policy *policy,
                            int64_t now_us, bool counted,
                            struct retention *retention,
                            struct retention_report *report,

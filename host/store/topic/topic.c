@@ -105,8 +105,7 @@ static enum status fill_positions(struct topic *topic,
 
 enum status topic_open(struct topic *topic, const struct topic_kind *kind,
                        const char *dialect, const struct names *names,
-                       const struct catalog *catalog, int partitions,
-                       struct diag *diag)
+                       int partitions, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
@@ -115,7 +114,6 @@ enum status topic_open(struct topic *topic, const struct topic_kind *kind,
     if (!kind->shared)
         topic->name = kind->name;
     topic->dialect = mem_copy_text(dialect, strlen(dialect));
-    topic->catalog = catalog;
     topic->partitions = partitions;
     if (!kind->shared) /* shared tables draw positions in the insert */
         status = fill_positions(topic, names, diag);

@@ -26,9 +26,9 @@ enum status topic_lookup(struct topic *topic, struct db *db,
 
         status = topic_statement(topic, i, statement, &text, &sql, diag);
         if (status == STATUS_OK)
-            status = db_query_int64(db, &sql, params,
-                                    topic->kind->shared ? 2 : 1, &range.upto,
-                                    &found, diag);
+            status = db_query_int64(
+                db, DB_BIND_N(&sql, params, topic->kind->shared ? 2 : 1),
+                &range.upto, &found, diag);
         buffer_free(&text);
     }
     if (status != STATUS_OK || !found)

@@ -13,23 +13,22 @@ static enum status read_external(const struct topics *topics, const char *name,
 }
 
 enum status topic_mark_read(const struct topics *topics, struct db *db,
-                            const struct catalog *catalog, const char *topic,
-                            struct high_water_mark *mark, struct diag *diag)
+                            const char *topic, struct high_water_mark *mark,
+                            struct diag *diag)
 {
     if (topic_table_source(topic) != NULL)
         return read_external(topics, topic, false, mark, diag);
-    return high_water_mark_read(db, catalog, topic, mark, diag);
+    return high_water_mark_read(db, topic, mark, diag);
 }
 
 enum status topic_mark_poll(const struct topics *topics, struct db *db,
-                            const struct catalog *catalog, const char *topic,
-                            int64_t *upto, struct diag *diag)
+                            const char *topic, int64_t *upto, struct diag *diag)
 {
     struct high_water_mark mark;
     enum status status;
 
     if (topic_table_source(topic) == NULL)
-        return high_water_mark_poll(db, catalog, topic, upto, diag);
+        return high_water_mark_poll(db, topic, upto, diag);
     status = read_external(topics, topic, true, &mark, diag);
     if (status == STATUS_OK)
         *upto = mark.mark;

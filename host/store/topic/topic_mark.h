@@ -10,13 +10,12 @@
 
 /** As high_water_mark_read. */
 enum status topic_mark_read(const struct topics *topics, struct db *db,
-                            const struct catalog *catalog, const char *topic,
-                            struct high_water_mark *mark,
+                            const char *topic, struct high_water_mark *mark,
                             struct diag *diag) MUST_CHECK;
 
 /** As high_water_mark_poll. */
 enum status topic_mark_poll(const struct topics *topics, struct db *db,
-                            const struct catalog *catalog, const char *topic,
-                            int64_t *upto, struct diag *diag) MUST_CHECK;
+                            const char *topic, int64_t *upto,
+                            struct diag *diag) MUST_CHECK;
 
 #endif

@@ -104,7 +104,6 @@ struct topic {
     const char *name;  /* the kind's name, if the kind has one topic */
     const char *label; /* identifies its rows in a shared table */
     char *dialect;
-    const struct catalog *catalog;
     int partitions;
     bool mark_checked;          /* the first append checks the mark */
     bool appended, followed;    /* see store/topic/mark_follow.h */
@@ -125,8 +124,7 @@ struct topic {
  * and for a shared table also the topic's name and label. */
 enum status topic_open(struct topic *topic, const struct topic_kind *kind,
                        const char *dialect, const struct names *names,
-                       const struct catalog *catalog, int partitions,
-                       struct diag *diag) MUST_CHECK;
+                       int partitions, struct diag *diag) MUST_CHECK;
 /** Closes the topic. Also call it after a failed topic_open. */
 void topic_close(struct topic *topic);
 

@@ -60,7 +60,7 @@ static enum status beat(struct supervisor *s, struct diag *diag)
             ids[count++] = worker->instance;
     }
     if (count > 0)
-        status = instance_refresh(s->app.db, s->app.catalog, ids, count,
+        status = instance_refresh(s->app.db, ids, count,
                                   s->settings->lease_duration_us, &refreshed,
                                   diag);
     if (status == STATUS_OK)
@@ -82,9 +82,7 @@ static enum status record_exit(struct supervisor *s,
     if (attempt_slot_read(&worker->slot, &attempt))
         status = crash_record_attempt(&env, id, &attempt, &end, &recorded,
                                       diag);
-    return status == STATUS_OK
-               ? instance_end(s->app.db, s->app.catalog, &id, 1, diag)
-               : status;
+    return status == STATUS_OK ? instance_end(s->app.db, &id, 1, diag) : status;
 }
 
 static enum status replace_workers(struct supervisor *s, struct diag *diag)

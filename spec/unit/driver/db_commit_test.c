@@ -138,11 +138,11 @@ static void a_rollback_of_what_followed_does_not_touch_it(void **state)
 
 static int64_t read_after(struct fixture *f, struct db_sql *sql, int64_t after)
 {
-    struct db_value param = db_integer(after);
     int64_t value = 0;
     bool found;
 
-    ok(f, db_query_int64(f->db, sql, &param, 1, &value, &found, &f->diag));
+    ok(f, db_query_int64(f->db, DB_BIND(sql, db_integer(after)), &value, &found,
+                         &f->diag));
     return found ? value : -1;
 }
 
@@ -154,15 +154,14 @@ static void what_was_announced_is_there_while_the_server_writes(void **state)
     struct db *other = fixture_connect(f);
     struct db_sql page = sql_of("SELECT min(a) FROM t WHERE a > ?1");
     struct db_sql change = sql_of("UPDATE t SET a = 10 WHERE a = 1");
-    struct db_value param = db_integer(1);
 
     make_table(f);
     run(f, "INSERT INTO t (a) VALUES (1), (2)");
     ok(f, db_begin(other, &f->diag));
     ok(f, try_run(f, other, "SELECT 1 FROM t WHERE a = 1 FOR UPDATE"));
     begin(f);
-    ok(f, db_queue(f->db, &change, NULL, 0, 1, 0, &f->diag));
-    db_announce(f->db, &page, &param, 1);
+    ok(f, db_queue(f->db, DB_BIND(&change), 1, 0, &f->diag));
+    db_announce(f->db, DB_BIND(&page, db_integer(1)));
     ok(f, db_commit_begin(f->db, &f->diag));
     assert_int_equal(read_after(f, &page, 1), 2);
     ok(f, db_commit(other, NULL, &f->diag));
@@ -175,12 +174,11 @@ static void a_failing_announcement_does_not_touch_the_commit(void **state)
 {
     struct fixture *f = *state;
     struct db_sql page = sql_of("SELECT 1 / (?1 - 1)");
-    struct db_value param = db_integer(1);
 
     make_table(f);
     begin(f);
     insert_later(f, 1, 1);
-    db_announce(f->db, &page, &param, 1);
+    db_announce(f->db, DB_BIND(&page, db_integer(1)));
     ok(f, db_commit_begin(f->db, &f->diag));
     ok(f, db_commit_end(f->db, NULL, &f->diag));
     assert_int_equal(count(f), 1);
@@ -200,7 +198,7 @@ static void a_connection_that_ends_before_the_answer_is_lost(void **state)
     ok(f, db_begin(other, &f->diag));
     ok(f, try_run(f, other, "SELECT 1 FROM t WHERE a = 1 FOR UPDATE"));
     begin(f);
-    ok(f, db_queue(f->db, &change, NULL, 0, 1, 0, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND(&change), 1, 0, &f->diag));
     ok(f, db_commit_begin(f->db, &f->diag));
     ok(f, try_run(f, other, end));
     ok(f, db_begin_overlapping(f->db, &f->diag));
@@ -220,7 +218,7 @@ static void a_deadline_of_the_commit_interrupts_it(void **state)
     struct db_sql slow = sql_of("SELECT pg_sleep(600)");
 
     begin(f);
-    ok(f, db_queue(f->db, &slow, NULL, 0, DB_ANY_ROWS, 5, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND(&slow), DB_ANY_ROWS, 5, &f->diag));
     db_deadline(f->db, clock_monotonic() + CLOCK_SECOND / 5);
     ok(f, db_commit_begin(f->db, &f->diag));
     db_deadline(f->db, 0);

@@ -178,8 +178,9 @@ static void integers_of_64_bits_stay_exact(void **state)
         int64_t back = 0;
         bool found;
 
-        ok(f, db_execute(f->db, &sql, &param, 1, NULL, &f->diag));
-        ok(f, db_query_int64(f->db, &find, &param, 1, &back, &found, &f->diag));
+        ok(f, db_execute(f->db, DB_BIND(&sql, param), NULL, &f->diag));
+        ok(f, db_query_int64(f->db, DB_BIND(&find, param), &back, &found,
+                             &f->diag));
         assert_true(found);
         assert_true(back == values[i]);
     }
@@ -217,7 +218,7 @@ static void every_type_comes_back_as_it_went_in(void **state)
     params[5] = db_bytes((struct text){"\0\x01\xff", 3});
     params[6] = db_timestamp(MADE_AT);
     params[7] = db_uuid(uuid);
-    ok(f, db_execute(f->db, &insert, params, 8, NULL, &f->diag));
+    ok(f, db_execute(f->db, DB_BIND_N(&insert, params, 8), NULL, &f->diag));
 
     for (int i = 0; i < 2; i++) {
         /* read once as the host and once as a script */
@@ -227,7 +228,7 @@ static void every_type_comes_back_as_it_went_in(void **state)
         struct uuid back;
         bool more;
 
-        ok(f, db_query(f->db, &select, NULL, 0, &rows, &f->diag));
+        ok(f, db_query(f->db, DB_BIND(&select), &rows, &f->diag));
         ok(f, db_next(rows, &more, &f->diag));
         assert_true(more);
         assert_int_equal(db_get_int64(rows, 0), -5);
@@ -253,14 +254,14 @@ static void text_that_no_database_could_hold_is_refused(void **state)
                                           ? "UPDATE t SET b = $1"
                                           : "UPDATE t SET b = ?1");
     struct db_value nul = db_text_value((struct text){"a\0b", 3});
-    struct db_value bad = db_string("\xff");
 
     make_table(f);
-    assert_int_equal(db_execute(f->db, &host, &nul, 1, NULL, &f->diag),
+    assert_int_equal(db_execute(f->db, DB_BIND(&host, nul), NULL, &f->diag),
                      STATUS_PERMANENT);
     assert_says(f, "NUL");
-    assert_int_equal(db_execute(f->db, &script, &bad, 1, NULL, &f->diag),
-                     STATUS_PERMANENT);
+    assert_int_equal(
+        db_execute(f->db, DB_BIND(&script, db_string("\xff")), NULL, &f->diag),
+        STATUS_PERMANENT);
     assert_says(f, "UTF-8");
 }
 
@@ -274,7 +275,7 @@ static void a_value_of_another_type_fails_the_next_row(void **state)
     make_table(f);
     run(f, "INSERT INTO t VALUES (1, 'x')");
     begin(f);
-    ok(f, db_query(f->db, &sql, NULL, 0, &rows, &f->diag));
+    ok(f, db_query(f->db, DB_BIND(&sql), &rows, &f->diag));
     ok(f, db_next(rows, &more, &f->diag));
     assert_int_equal(db_get_int64(rows, 0), 0);
     assert_int_equal(db_next(rows, &more, &f->diag), STATUS_PERMANENT);
@@ -293,9 +294,9 @@ static void several_results_may_be_open(void **state)
     make_table(f);
     run(f, "INSERT INTO t (a) VALUES (1), (2)");
     begin(f);
-    ok(f, db_query(f->db, &sql, NULL, 0, &one, &f->diag));
+    ok(f, db_query(f->db, DB_BIND(&sql), &one, &f->diag));
     ok(f, db_next(one, &more, &f->diag));
-    ok(f, db_query(f->db, &sql, NULL, 0, &two, &f->diag));
+    ok(f, db_query(f->db, DB_BIND(&sql), &two, &f->diag));
     ok(f, db_next(two, &more, &f->diag));
     ok(f, db_next(one, &more, &f->diag));
     assert_int_equal(db_get_int64(one, 0), 2);
@@ -314,7 +315,7 @@ static void sums_of_integers_are_integers(void **state)
 
     make_table(f);
     run(f, "INSERT INTO t (a) VALUES (1), (2)");
-    ok(f, db_query(f->db, &sql, NULL, 0, &rows, &f->diag));
+    ok(f, db_query(f->db, DB_BIND(&sql), &rows, &f->diag));
     ok(f, db_next(rows, &more, &f->diag));
     assert_int_equal(db_column_type(rows, 0), DB_INT64);
     assert_int_equal(db_get_int64(rows, 0), 3);
@@ -354,7 +355,7 @@ static void scripts_may_not_touch_session_or_tables(void **state)
     for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
         struct db_sql sql = script_sql(bad[i]);
 
-        if (db_execute(f->db, &sql, NULL, 0, NULL, &f->diag) !=
+        if (db_execute(f->db, DB_BIND(&sql), NULL, &f->diag) !=
             STATUS_PERMANENT)
             fail_msg("accepted: %s", bad[i]);
     }
@@ -375,13 +376,13 @@ static void a_statement_that_may_only_read_cannot_write(void **state)
         struct db_sql sql = db_sql_make(text_of(bad[i]), DB_SCRIPT_READ);
 
         begin(f);
-        assert_int_equal(db_query(f->db, &sql, NULL, 0, &rows, &f->diag),
+        assert_int_equal(db_query(f->db, DB_BIND(&sql), &rows, &f->diag),
                          STATUS_PERMANENT);
         assert_says(f, "only read");
         db_rollback(f->db);
     }
     begin(f);
-    ok(f, db_query(f->db, &select, NULL, 0, &rows, &f->diag));
+    ok(f, db_query(f->db, DB_BIND(&select), &rows, &f->diag));
     db_rows_close(rows);
     insert_later(f, 1, 1); /* the host can still write */
     commit(f);
@@ -434,7 +435,7 @@ static void a_statement_past_its_deadline_is_interrupted(void **state)
 
     begin(f);
     db_deadline(f->db, clock_monotonic() + CLOCK_SECOND / 20);
-    assert_int_equal(db_execute(f->db, &sql, NULL, 0, NULL, &f->diag),
+    assert_int_equal(db_execute(f->db, DB_BIND(&sql), NULL, &f->diag),
                      STATUS_FAILED);
     assert_says(f, "time limit");
     db_deadline(f->db, 0);

@@ -210,7 +210,7 @@ static int write_beyond_the_limit(struct fixture *f)
         return 11;
     if (db_begin(db, &f->diag) != STATUS_OK)
         return 12;
-    status = db_execute(db, &sql, NULL, 0, &affected, &f->diag);
+    status = db_execute(db, DB_BIND(&sql), &affected, &f->diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, &f->diag);
     if (status != STATUS_UNAVAILABLE)
@@ -255,7 +255,7 @@ static void nothing_is_read_from_or_written_to_a_deleted_file(void **state)
     assert_int_equal(db_begin_read(f->db, &f->diag), STATUS_UNAVAILABLE);
     assert_int_equal(try_run(f, f->db, "INSERT INTO t VALUES (1)"),
                      STATUS_UNAVAILABLE);
-    assert_int_equal(db_query(f->db, &select, NULL, 0, &rows, &f->diag),
+    assert_int_equal(db_query(f->db, DB_BIND(&select), &rows, &f->diag),
                      STATUS_UNAVAILABLE);
     assert_int_equal(
         db_script(f->db, text_of("CREATE TABLE u (a)"), DB_HOST, &f->diag),

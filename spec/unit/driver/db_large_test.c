@@ -24,10 +24,9 @@ static struct db_sql page_sql(void)
 static struct db_rows *open_after(struct fixture *f, const struct db_sql *sql,
                                   int64_t after)
 {
-    struct db_value param = db_integer(after);
     struct db_rows *rows;
 
-    ok(f, db_query(f->db, sql, &param, 1, &rows, &f->diag));
+    ok(f, db_query(f->db, DB_BIND(sql, db_integer(after)), &rows, &f->diag));
     return rows;
 }
 
@@ -104,7 +103,7 @@ static void begin_and_announce(struct fixture *f, const struct db_sql *sql,
 {
     begin(f);
     insert_later(f, value, value);
-    db_announce(f->db, sql, after, 1);
+    db_announce(f->db, DB_BIND_N(sql, after, 1));
     ok(f, db_commit_begin(f->db, &f->diag));
 }
 

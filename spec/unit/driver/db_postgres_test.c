@@ -91,7 +91,7 @@ static void a_query_of_the_host_gives_what_is_expected(void **state)
     for (int64_t wanted = 1; wanted <= 2; wanted++) {
         begin(f);
         insert_later(f, wanted, 1);
-        ok(f, db_queue(f->db, &sql, &param, 1, wanted, 2, &f->diag));
+        ok(f, db_queue(f->db, DB_BIND(&sql, param), wanted, 2, &f->diag));
         if (wanted == 1)
             commit(f);
         else
@@ -103,11 +103,11 @@ static void a_query_of_the_host_gives_what_is_expected(void **state)
 
 static int64_t read_after(struct fixture *f, struct db_sql *sql, int64_t after)
 {
-    struct db_value param = db_integer(after);
     int64_t value = 0;
     bool found;
 
-    ok(f, db_query_int64(f->db, sql, &param, 1, &value, &found, &f->diag));
+    ok(f, db_query_int64(f->db, DB_BIND(sql, db_integer(after)), &value, &found,
+                         &f->diag));
     return found ? value : -1;
 }
 
@@ -122,7 +122,7 @@ static void an_announced_query_comes_along_with_the_commit(void **state)
     begin(f);
     insert_later(f, 1, 1);
     insert_later(f, 2, 2);
-    db_announce(f->db, &sql, &param, 1);
+    db_announce(f->db, DB_BIND(&sql, param));
     commit(f);
     before = trips(f);
     assert_int_equal(read_after(f, &sql, 1), 2);
@@ -133,14 +133,14 @@ static void an_announced_query_comes_along_with_the_commit(void **state)
     /* a different query runs normally */
     begin(f);
     insert_later(f, 3, 3);
-    db_announce(f->db, &sql, &param, 1);
+    db_announce(f->db, DB_BIND(&sql, param));
     commit(f);
     assert_int_equal(read_after(f, &sql, 2), 3);
 
     /* a rollback drops the announcement */
     begin(f);
     insert_later(f, 4, 4);
-    db_announce(f->db, &sql, &param, 1);
+    db_announce(f->db, DB_BIND(&sql, param));
     db_rollback(f->db);
     before = trips(f);
     assert_int_equal(read_after(f, &sql, 3), -1);
@@ -151,12 +151,11 @@ static void a_failing_announcement_does_not_touch_the_commit(void **state)
 {
     struct fixture *f = *state;
     struct db_sql sql = sql_of("SELECT 1 / (a - ?1) FROM t");
-    struct db_value param = db_integer(1);
 
     make_table(f);
     begin(f);
     insert_later(f, 1, 1);
-    db_announce(f->db, &sql, &param, 1);
+    db_announce(f->db, DB_BIND(&sql, db_integer(1)));
     commit(f);
     assert_int_equal(number(f, "SELECT count(*) FROM t"), 1);
 }
@@ -200,11 +199,11 @@ static void statements_survive_a_change_of_their_table(void **state)
     enum status status;
 
     make_table(f);
-    ok(f, db_execute(f->db, &sql, NULL, 0, NULL, &f->diag));
+    ok(f, db_execute(f->db, DB_BIND(&sql), NULL, &f->diag));
     run(f, "ALTER TABLE t ADD COLUMN c TEXT");
-    status = db_execute(f->db, &sql, NULL, 0, NULL, &f->diag);
+    status = db_execute(f->db, DB_BIND(&sql), NULL, &f->diag);
     assert_true(status == STATUS_OK || status == STATUS_CONFLICT);
-    ok(f, db_execute(f->db, &sql, NULL, 0, NULL, &f->diag));
+    ok(f, db_execute(f->db, DB_BIND(&sql), NULL, &f->diag));
 }
 
 static void errors_name_detail_and_constraint(void **state)
@@ -282,7 +281,7 @@ static void scripts_cannot_change_the_session(void **state)
     for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
         struct db_sql sql = script_sql(bad[i]);
 
-        if (db_execute(f->db, &sql, NULL, 0, NULL, &f->diag) !=
+        if (db_execute(f->db, DB_BIND(&sql), NULL, &f->diag) !=
                 STATUS_PERMANENT ||
             strstr(f->diag.message, "a script may not run") == NULL)
             fail_msg("%s: %s", bad[i], f->diag.message);
@@ -290,7 +289,7 @@ static void scripts_cannot_change_the_session(void **state)
     for (size_t i = 0; i < sizeof(good) / sizeof(good[0]); i++) {
         struct db_sql sql = script_sql(good[i]);
 
-        ok(f, db_execute(f->db, &sql, NULL, 0, NULL, &f->diag));
+        ok(f, db_execute(f->db, DB_BIND(&sql), NULL, &f->diag));
     }
 }
 
@@ -320,11 +319,11 @@ static void scripts_may_read_but_not_write_tables_of_the_host(void **state)
     for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
         struct db_sql sql = script_sql(bad[i]);
 
-        if (db_execute(db, &sql, NULL, 0, NULL, &f->diag) != STATUS_PERMANENT ||
+        if (db_execute(db, DB_BIND(&sql), NULL, &f->diag) != STATUS_PERMANENT ||
             strstr(f->diag.message, "on a host table") == NULL)
             fail_msg("%s: %s", bad[i], f->diag.message);
     }
-    ok(f, db_execute(db, &good, NULL, 0, NULL, &f->diag));
+    ok(f, db_execute(db, DB_BIND(&good), NULL, &f->diag));
     ok(f, db_begin(db, &f->diag));
     ok(f, db_queue_bulk(db, DB_UPSERT, &table, &row, 1, 0, &f->diag));
     assert_int_equal(db_commit(db, NULL, &f->diag), STATUS_PERMANENT);
@@ -342,7 +341,7 @@ static void a_function_cannot_write_for_a_script_that_only_reads(void **state)
     run(f, "CREATE FUNCTION sneaky() RETURNS BIGINT LANGUAGE sql AS"
            " 'INSERT INTO t (a) VALUES (1) RETURNING a'");
     begin(f);
-    assert_int_equal(db_query(f->db, &sql, NULL, 0, &rows, &f->diag),
+    assert_int_equal(db_query(f->db, DB_BIND(&sql), &rows, &f->diag),
                      STATUS_PERMANENT);
     assert_says(f, "only read");
     db_rollback(f->db);
@@ -355,17 +354,19 @@ static void a_scripts_text_takes_the_type_of_its_place(void **state)
     struct db_sql insert = script_sql("INSERT INTO k VALUES ($1, $2, $3, $4)");
     struct db_sql select = script_sql("SELECT count(*) FROM k WHERE d = $1"
                                       " AND ($2 IS NULL OR j ->> 'x' = $3)");
-    struct db_value params[] = {
-        db_string("2026-01-31"), db_string("{\"x\": \"y\"}"),
-        db_string("12.50"), db_string("0190b8a0-0000-7000-8000-0123456789ab")};
-    struct db_value wanted[] = {db_string("2026-01-31"), db_null(),
-                                db_string("y")};
     int64_t count = 0;
     bool found;
 
     run(f, "CREATE TABLE k (d DATE, j JSONB, n NUMERIC(10,2), u UUID)");
-    ok(f, db_execute(f->db, &insert, params, 4, NULL, &f->diag));
-    ok(f, db_query_int64(f->db, &select, wanted, 3, &count, &found, &f->diag));
+    ok(f, db_execute(f->db,
+                     DB_BIND(&insert, db_string("2026-01-31"),
+                             db_string("{\"x\": \"y\"}"), db_string("12.50"),
+                             db_string("0190b8a0-0000-7000-8000-0123456789ab")),
+                     NULL, &f->diag));
+    ok(f, db_query_int64(f->db,
+                         DB_BIND(&select, db_string("2026-01-31"), db_null(),
+                                 db_string("y")),
+                         &count, &found, &f->diag));
     assert_int_equal(count, 1);
 }
 

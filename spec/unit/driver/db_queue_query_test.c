@@ -18,9 +18,9 @@ static enum status sum_later(struct fixture *f, const char *text, int64_t above,
                              int64_t *sum, int64_t tag)
 {
     const struct db_sql sql = sql_of(text);
-    const struct db_value param = db_integer(above);
 
-    return db_queue_query(f->db, &sql, &param, 1, add, sum, tag, &f->diag);
+    return db_queue_query(f->db, DB_BIND(&sql, db_integer(above)), add, sum,
+                          tag, &f->diag);
 }
 
 static void fill(struct fixture *f)
@@ -135,7 +135,8 @@ static void large_parameters_can_follow_a_large_result(void **state)
 
     fill(f);
     for (int i = 0; i < 4; i++)
-        ok(f, db_queue_query(f->db, &sql, &param, 1, add, &sum, -1, &f->diag));
+        ok(f, db_queue_query(f->db, DB_BIND(&sql, param), add, &sum, -1,
+                             &f->diag));
     ok(f, db_flush(f->db, NULL, &f->diag));
     assert_int_equal(sum, 24);
 }

@@ -60,7 +60,7 @@ static void reading_touches_no_rows(void **state)
 
     make_table(f);
     run(f, "INSERT INTO t (a) VALUES (1)");
-    ok(f, db_execute(f->db, &select, NULL, 0, &affected, &f->diag));
+    ok(f, db_execute(f->db, DB_BIND(&select), &affected, &f->diag));
     assert_int_equal(affected, 0);
     begin(f);
     queue_one(f, "SELECT ?1", 5, 0, 2);
@@ -103,13 +103,13 @@ static void the_first_failure_counts(void **state)
     begin(f);
     insert_later(f, 1, 1);
     insert_later(f, 1, 2);
-    ok(f, db_queue(f->db, &sql, &bad, 1, DB_ANY_ROWS, 3, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND(&sql, bad), DB_ANY_ROWS, 3, &f->diag));
     assert_int_equal(db_commit(f->db, &tag, &f->diag), STATUS_UNIQUE);
     assert_int_equal(tag, 2);
 
     begin(f);
     insert_later(f, 1, 1);
-    ok(f, db_queue(f->db, &sql, &bad, 1, DB_ANY_ROWS, 3, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND(&sql, bad), DB_ANY_ROWS, 3, &f->diag));
     assert_int_equal(db_commit(f->db, &tag, &f->diag), STATUS_PERMANENT);
     assert_says(f, "NUL");
     assert_int_equal(tag, 3);
@@ -147,7 +147,7 @@ static void a_queue_needs_a_transaction(void **state)
     struct fixture *f = *state;
     struct db_sql sql = sql_of("SELECT 1");
 
-    assert_int_equal(db_queue(f->db, &sql, NULL, 0, DB_ANY_ROWS, 1, &f->diag),
+    assert_int_equal(db_queue(f->db, DB_BIND(&sql), DB_ANY_ROWS, 1, &f->diag),
                      STATUS_PERMANENT);
 }
 
@@ -510,7 +510,7 @@ static void parameters_are_copied(void **state)
 
     run(f, "CREATE TABLE t (a TEXT, b BLOB, c INTEGER) STRICT");
     begin(f);
-    ok(f, db_queue(f->db, &sql, params, 3, 2, 1, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND_ALL(&sql, params), 2, 1, &f->diag));
     memset(text, 'x', 3);
     items[0] = 40;
     items[1] = 50;

@@ -47,7 +47,7 @@ static void refused(struct fixture *f, const char *text)
 {
     struct db_sql sql = script_sql(text);
 
-    if (db_execute(f->db, &sql, NULL, 0, NULL, &f->diag) != STATUS_PERMANENT)
+    if (db_execute(f->db, DB_BIND(&sql), NULL, &f->diag) != STATUS_PERMANENT)
         fail_msg("not refused: %s", text);
     assert_says(f, "a script may not run");
 }
@@ -98,7 +98,7 @@ static void scripts_may_read_and_write_rows(void **state)
     for (size_t i = 0; i < sizeof(good) / sizeof(good[0]); i++) {
         struct db_sql sql = script_sql(good[i]);
 
-        ok(f, db_execute(f->db, &sql, NULL, 0, NULL, &f->diag));
+        ok(f, db_execute(f->db, DB_BIND(&sql), NULL, &f->diag));
     }
 }
 
@@ -117,12 +117,12 @@ static void a_statement_that_may_only_read_cannot_write(void **state)
     make_indexed_table(f);
     for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
         sql = db_sql_make(text_of(bad[i]), DB_SCRIPT_READ);
-        assert_int_equal(db_query(f->db, &sql, NULL, 0, &rows, &f->diag),
+        assert_int_equal(db_query(f->db, DB_BIND(&sql), &rows, &f->diag),
                          STATUS_PERMANENT);
         assert_says(f, "may only read");
     }
     sql = db_sql_make(text_of("SELECT a FROM t"), DB_SCRIPT_READ);
-    ok(f, db_query(f->db, &sql, NULL, 0, &rows, &f->diag));
+    ok(f, db_query(f->db, DB_BIND(&sql), &rows, &f->diag));
     db_rows_close(rows);
     assert_int_equal(number(f, "SELECT sum(a) FROM t"), 1);
 }
@@ -209,7 +209,7 @@ static void statements_survive_a_change_of_the_schema(void **state)
     for (int i = 0; i < 3; i++) {
         char text[64];
 
-        ok(f, db_query(f->db, &sql, NULL, 0, &rows, &f->diag));
+        ok(f, db_query(f->db, DB_BIND(&sql), &rows, &f->diag));
         db_rows_close(rows);
         snprintf(text, sizeof(text), "ALTER TABLE t ADD COLUMN c%d TEXT", i);
         run(f, text);
@@ -226,7 +226,7 @@ static void a_statement_past_its_deadline_is_interrupted(void **state)
     make_indexed_table(f);
     begin(f);
     db_deadline(f->db, clock_monotonic() + 20000);
-    assert_int_equal(db_execute(f->db, &endless, NULL, 0, NULL, &f->diag),
+    assert_int_equal(db_execute(f->db, DB_BIND(&endless), NULL, &f->diag),
                      STATUS_FAILED);
     assert_says(f, "time limit");
     db_deadline(f->db, 0);

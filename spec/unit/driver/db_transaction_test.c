@@ -45,10 +45,10 @@ static void after_a_failure_every_call_fails_alike(void **state)
     assert_int_equal(try_run(f, f->db, "SELECT 1"), STATUS_UNIQUE);
     assert_string_equal(f->diag.message, first);
     assert_string_equal(f->diag.constraint, "t.a");
-    assert_int_equal(db_query(f->db, &select, NULL, 0, &rows, &f->diag),
+    assert_int_equal(db_query(f->db, DB_BIND(&select), &rows, &f->diag),
                      STATUS_UNIQUE);
     assert_int_equal(
-        db_queue(f->db, &insert, NULL, 0, DB_ANY_ROWS, 1, &f->diag),
+        db_queue(f->db, DB_BIND(&insert), DB_ANY_ROWS, 1, &f->diag),
         STATUS_UNIQUE);
     assert_int_equal(db_flush(f->db, NULL, &f->diag), STATUS_UNIQUE);
     assert_int_equal(db_savepoint(f->db, &f->diag), STATUS_UNIQUE);
@@ -240,6 +240,7 @@ static void a_database_in_memory_keeps_its_content_when_reopened(void **state)
     struct fixture *f = *state;
 
     db_close(f->db);
+    f->db = NULL;
     strcpy(f->url, "sqlite::memory:");
     f->db = fixture_connect(f);
     run(f, "CREATE TABLE t (a INTEGER) STRICT");

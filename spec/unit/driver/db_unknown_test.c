@@ -132,9 +132,7 @@ static enum status commit_rows(struct proxied *p, const char *cut)
     start_proxy(p, cut);
     begin(f);
     for (int i = 0; i < 3; i++) {
-        struct db_value param = db_integer(i);
-
-        ok(f, db_queue(f->db, &sql, &param, 1, 1, i, &f->diag));
+        ok(f, db_queue(f->db, DB_BIND(&sql, db_integer(i)), 1, i, &f->diag));
     }
     return db_commit(f->db, NULL, &f->diag);
 }

@@ -10,7 +10,7 @@ static struct db_rows *query(struct fixture *f, const char *text,
     struct db_sql sql = sql_of(text);
     struct db_rows *rows;
 
-    ok(f, db_query(f->db, &sql, params, nparams, &rows, &f->diag));
+    ok(f, db_query(f->db, DB_BIND_N(&sql, params, nparams), &rows, &f->diag));
     return rows;
 }
 
@@ -31,11 +31,11 @@ static void integers_of_64_bits_stay_exact(void **state)
     struct db_sql insert = sql_of("INSERT INTO t SELECT value FROM"
                                   " json_each(?1)");
     size_t count = sizeof(values) / sizeof(values[0]);
-    struct db_value array = db_integers(values, count);
     struct db_rows *rows;
 
     run(f, "CREATE TABLE t (a)"); /* no affinity that could repair a REAL */
-    ok(f, db_execute(f->db, &insert, &array, 1, NULL, &f->diag));
+    ok(f, db_execute(f->db, DB_BIND(&insert, db_integers(values, count)), NULL,
+                     &f->diag));
     rows = query(f, "SELECT a FROM t ORDER BY rowid", NULL, 0);
     for (size_t i = 0; i < count; i++) {
         assert_true(next(f, rows));
@@ -146,22 +146,22 @@ static void text_that_no_database_could_hold_is_refused(void **state)
     struct db_sql sql = script_sql("SELECT ?1");
     const struct text nul = TEXT_LITERAL("a\0b");
     struct db_value param = db_text_value(nul);
-    struct db_value array = db_texts(&nul, 1);
 
-    assert_int_equal(db_execute(f->db, &sql, &param, 1, NULL, &f->diag),
+    assert_int_equal(db_execute(f->db, DB_BIND(&sql, param), NULL, &f->diag),
                      STATUS_PERMANENT);
     assert_says(f, "NUL");
-    assert_int_equal(db_execute(f->db, &sql, &array, 1, NULL, &f->diag),
-                     STATUS_PERMANENT);
+    assert_int_equal(
+        db_execute(f->db, DB_BIND(&sql, db_texts(&nul, 1)), NULL, &f->diag),
+        STATUS_PERMANENT);
     param = db_string("\xc3(");
-    assert_int_equal(db_execute(f->db, &sql, &param, 1, NULL, &f->diag),
+    assert_int_equal(db_execute(f->db, DB_BIND(&sql, param), NULL, &f->diag),
                      STATUS_PERMANENT);
     assert_says(f, "UTF-8");
     param = db_number(DBL_MAX * 10 - DBL_MAX * 10);
-    assert_int_equal(db_execute(f->db, &sql, &param, 1, NULL, &f->diag),
+    assert_int_equal(db_execute(f->db, DB_BIND(&sql, param), NULL, &f->diag),
                      STATUS_PERMANENT);
     param = db_timestamp(INT64_MAX);
-    assert_int_equal(db_execute(f->db, &sql, &param, 1, NULL, &f->diag),
+    assert_int_equal(db_execute(f->db, DB_BIND(&sql, param), NULL, &f->diag),
                      STATUS_PERMANENT);
 }
 
@@ -171,12 +171,14 @@ static void a_wrong_number_of_parameters_is_refused(void **state)
     struct db_sql sql = sql_of("SELECT ?1, ?2");
     struct db_value params[] = {db_integer(1), db_integer(2), db_integer(3)};
 
-    assert_int_equal(db_execute(f->db, &sql, params, 1, NULL, &f->diag),
-                     STATUS_PERMANENT);
+    assert_int_equal(
+        db_execute(f->db, DB_BIND_N(&sql, params, 1), NULL, &f->diag),
+        STATUS_PERMANENT);
     assert_says(f, "2 parameters, but 1");
-    assert_int_equal(db_execute(f->db, &sql, params, 3, NULL, &f->diag),
-                     STATUS_PERMANENT);
-    ok(f, db_execute(f->db, &sql, params, 2, NULL, &f->diag));
+    assert_int_equal(
+        db_execute(f->db, DB_BIND_ALL(&sql, params), NULL, &f->diag),
+        STATUS_PERMANENT);
+    ok(f, db_execute(f->db, DB_BIND_N(&sql, params, 2), NULL, &f->diag));
 }
 
 static void one_call_runs_one_statement(void **state)
@@ -236,7 +238,7 @@ static void a_number_that_is_text_or_null_or_real_is_no_integer(void **state)
         bool found;
 
         assert_int_equal(
-            db_query_int64(f->db, &sql, NULL, 0, &value, &found, &f->diag),
+            db_query_int64(f->db, DB_BIND(&sql), &value, &found, &f->diag),
             STATUS_PERMANENT);
     }
     assert_true(number(f, "SELECT NULL") == INT64_MIN);

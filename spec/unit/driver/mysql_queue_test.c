@@ -67,7 +67,7 @@ static void parameters_are_copied(void **state)
 
     raw_run(f, "CREATE TABLE t (a TEXT, b BLOB, c INT) ENGINE = InnoDB");
     begin(f);
-    ok(f, db_queue(f->db, &sql, params, 3, 2, 1, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND_ALL(&sql, params), 2, 1, &f->diag));
     memset(text, 'x', 3);
     items[0] = 40;
     items[1] = 50;
@@ -122,12 +122,12 @@ an_error_before_the_server_is_asked_comes_after_earlier_ones(void **state)
     begin_with_table(f);
     queue_one(f, INSERT, 1, 1, 1);
     queue_one(f, INSERT, 1, 1, 2);
-    ok(f, db_queue(f->db, &sql, params, 2, 1, 3, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND_ALL(&sql, params), 1, 3, &f->diag));
     assert_int_equal(db_flush(f->db, NULL, &f->diag), STATUS_UNIQUE);
     assert_int_equal(db_failed_tag(f->db), 2);
     db_rollback(f->db);
     begin(f);
-    ok(f, db_queue(f->db, &sql, params, 2, 1, 3, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND_ALL(&sql, params), 1, 3, &f->diag));
     assert_int_equal(db_flush(f->db, NULL, &f->diag), STATUS_PERMANENT);
     assert_says(f, "1 parameters, but 2 values");
     assert_int_equal(db_failed_tag(f->db), 3);

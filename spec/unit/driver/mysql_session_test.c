@@ -407,7 +407,7 @@ static void settings_of(struct fixture *f, char *out, size_t size)
     struct text text;
     bool more;
 
-    ok(f, db_query(f->db, &sql, NULL, 0, &rows, &f->diag));
+    ok(f, db_query(f->db, DB_BIND(&sql), &rows, &f->diag));
     ok(f, db_next(rows, &more, &f->diag));
     text = db_get_text(rows, 0);
     snprintf(out, size, TEXT_FORMAT, TEXT_ARGS(text));
@@ -522,12 +522,12 @@ static void a_row_beyond_the_packet_is_refused_with_both_sizes(void **state)
     assert_says(f, "table t");
     assert_int_equal(db_failed_tag(f->db), 7);
     db_rollback(f->db);
-    assert_int_equal(db_execute(f->db, &sql, rows, 2, NULL, &f->diag),
+    assert_int_equal(db_execute(f->db, DB_BIND_ALL(&sql, rows), NULL, &f->diag),
                      STATUS_PERMANENT);
     assert_says(f, number_text);
     /* no reconnect loop: the connection is as good as before */
     rows[1].as.text.len = 1000000;
-    ok(f, db_execute(f->db, &sql, rows, 2, NULL, &f->diag));
+    ok(f, db_execute(f->db, DB_BIND_ALL(&sql, rows), NULL, &f->diag));
     free(large);
 }
 
@@ -546,7 +546,7 @@ static void a_statement_past_its_deadline_is_interrupted(void **state)
     begin(f);
     db_deadline(f->db, clock_monotonic() + CLOCK_SECOND / 5);
     assert_int_equal(
-        db_query_int64(f->db, &sql, NULL, 0, &value, &found, &f->diag),
+        db_query_int64(f->db, DB_BIND(&sql), &value, &found, &f->diag),
         STATUS_FAILED);
     db_deadline(f->db, 0);
     assert_true(clock_monotonic() - began < 10 * CLOCK_SECOND);
@@ -567,7 +567,7 @@ static void a_queue_past_its_deadline_releases_its_locks(void **state)
     raw_run(f, "INSERT INTO t VALUES (1)");
     begin(f);
     for (int i = 0; i < 5; i++)
-        ok(f, db_queue(f->db, &sql, NULL, 0, DB_ANY_ROWS, i, &f->diag));
+        ok(f, db_queue(f->db, DB_BIND(&sql), DB_ANY_ROWS, i, &f->diag));
     db_deadline(f->db, clock_monotonic() + CLOCK_SECOND / 5);
     assert_int_equal(db_flush(f->db, NULL, &f->diag), STATUS_FAILED);
     db_rollback(f->db);

@@ -16,8 +16,8 @@ static void integers_of_64_bits_stay_exact(void **state)
         int64_t value;
         bool found;
 
-        ok(f,
-           db_query_int64(f->db, &back, &param, 1, &value, &found, &f->diag));
+        ok(f, db_query_int64(f->db, DB_BIND(&back, param), &value, &found,
+                             &f->diag));
         assert_true(found);
         assert_true(value == values[i]);
     }
@@ -32,7 +32,7 @@ static struct db_rows *query(struct fixture *f, const char *text,
     struct db_sql sql = sql_of(text);
     struct db_rows *rows;
 
-    ok(f, db_query(f->db, &sql, params, nparams, &rows, &f->diag));
+    ok(f, db_query(f->db, DB_BIND_N(&sql, params, nparams), &rows, &f->diag));
     return rows;
 }
 
@@ -78,7 +78,7 @@ static void every_type_comes_back_as_it_went_in(void **state)
     params[6] = db_decimal(TEXT_LITERAL("-12345678901234567890.0123456789"));
     params[7] = db_null();
     params[8] = db_string("08:15:00.25");
-    ok(f, db_execute(f->db, &sql, params, 9, NULL, &f->diag));
+    ok(f, db_execute(f->db, DB_BIND_N(&sql, params, 9), NULL, &f->diag));
     rows = query(f, "SELECT * FROM t", NULL, 0);
     assert_true(next(f, rows));
     assert_text(rows, 0, params[0].as.text.data);
@@ -120,7 +120,7 @@ static void times_of_all_years_come_back(void **state)
         ok(f, clock_parse(text_of(times[i]), &time_us, &f->diag));
         param = db_timestamp(time_us);
         run(f, "DELETE FROM t");
-        ok(f, db_execute(f->db, &sql, &param, 1, NULL, &f->diag));
+        ok(f, db_execute(f->db, DB_BIND(&sql, param), NULL, &f->diag));
         rows = query(f, "SELECT e FROM t WHERE e = ?1", &param, 1);
         assert_true(next(f, rows));
         assert_int_equal(db_get_timestamp(rows, 0), time_us);
@@ -152,7 +152,7 @@ static void texts_of_any_size_come_back_whole_in_any_order(void **state)
             i % 2 == 0 ? db_null() : db_string("between"),
         };
 
-        ok(f, db_execute(f->db, &sql, params, 3, NULL, &f->diag));
+        ok(f, db_execute(f->db, DB_BIND_ALL(&sql, params), NULL, &f->diag));
     }
     for (int again = 0; again < 2; again++) {
         rows = query(f, "SELECT n, b, a FROM t ORDER BY n", NULL, 0);
@@ -226,8 +226,9 @@ static void text_that_no_database_could_hold_is_refused(void **state)
     struct db_rows *rows;
 
     for (size_t i = 0; i < 3; i++)
-        assert_int_equal(db_query(f->db, &sql, &params[i], 1, &rows, &f->diag),
-                         STATUS_PERMANENT);
+        assert_int_equal(
+            db_query(f->db, DB_BIND_N(&sql, &params[i], 1), &rows, &f->diag),
+            STATUS_PERMANENT);
 }
 
 static void one_call_runs_one_statement(void **state)
@@ -349,7 +350,7 @@ static void an_error_behind_the_first_rows_is_told_when_it_is_met(void **state)
         {
             struct db_sql sql = sql_of(text);
 
-            status = db_query(f->db, &sql, NULL, 0, &rows, &f->diag);
+            status = db_query(f->db, DB_BIND(&sql), &rows, &f->diag);
         }
         if (status == STATUS_OK) {
             if (settled == 1)
@@ -437,7 +438,7 @@ static void statements_survive_a_change_of_the_schema(void **state)
     raw_run(f, "ALTER TABLE t ADD COLUMN b VARCHAR(10) DEFAULT 'x'");
     for (int tries = 0; tries < 3; tries++) {
         struct db_sql sql = sql_of("SELECT * FROM t");
-        enum status status = db_query(f->db, &sql, NULL, 0, &rows, &f->diag);
+        enum status status = db_query(f->db, DB_BIND(&sql), &rows, &f->diag);
 
         if (status == STATUS_CONFLICT)
             continue;

@@ -63,8 +63,8 @@ static void subscribe(struct ground *g, struct members *members)
         const struct consumer_name name = {"projection", consumer_names[c]};
 
         ok(g->f,
-           registry_subscribe(g->f->db, g->catalog, &name, SOURCE, PARTITIONS,
-                              &g->ids, 1, &members->rows[c], &g->f->diag));
+           registry_subscribe(g->f->db, &name, SOURCE, PARTITIONS, &g->ids, 1,
+                              &members->rows[c], &g->f->diag));
     }
     commit(g->f);
     members->owner = arrive(g);
@@ -87,9 +87,8 @@ static enum status move(struct ground *g, const struct members *members,
             .undelivered = c == 1 && expects_undelivered,
         };
     begin(g->f);
-    status = checkpoint_moves_queue(g->f->db, g->catalog, SOURCE, instance,
-                                    moves, CONSUMERS, TARGET, &bloat,
-                                    &g->f->diag);
+    status = checkpoint_moves_queue(g->f->db, SOURCE, instance, moves,
+                                    CONSUMERS, TARGET, &bloat, &g->f->diag);
     if (status == STATUS_OK)
         status = db_commit(g->f->db, NULL, &g->f->diag);
     db_rollback(g->f->db);

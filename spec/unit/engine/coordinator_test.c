@@ -167,8 +167,8 @@ static void a_heartbeat_carries_several_instances(void **state)
     settle(g);
     expire(g, a);
     expire(g, b);
-    ok(g->f, instance_refresh(g->f->db, g->catalog, ids, 3, LONG_LIFE,
-                              &refreshed, &g->f->diag));
+    ok(g->f,
+       instance_refresh(g->f->db, ids, 3, LONG_LIFE, &refreshed, &g->f->diag));
     assert_int_equal(refreshed, 2);
     ok(g->f, coordinator_poll(&a->coordinator, &acts, &g->f->diag));
     assert_false(acts);
@@ -198,7 +198,7 @@ static void a_lease_that_is_locked_is_left_for_the_next_time(void **state)
                  locked);
         struct db_sql sql = sql_of(text);
 
-        ok(g->f, db_execute(g->f->db, &sql, NULL, 0, NULL, &g->f->diag));
+        ok(g->f, db_execute(g->f->db, DB_BIND(&sql), NULL, &g->f->diag));
     }
     struct db *other = fixture_connect(g->f);
 
@@ -239,7 +239,7 @@ static void a_lapsed_one_whose_row_is_locked_is_taken_over(void **state)
              " WHERE instance_id = '%s'",
              a->coordinator.id);
     sql = sql_of(text);
-    ok(g->f, db_execute(g->f->db, &sql, NULL, 0, NULL, &g->f->diag));
+    ok(g->f, db_execute(g->f->db, DB_BIND(&sql), NULL, &g->f->diag));
     balance(g, b);
     for (int c = 0; c < CONSUMERS; c++)
         assert_int_equal(b->leases[c].count, PARTITIONS);
@@ -265,8 +265,8 @@ static void what_lives_again_is_not_taken(void **state)
     settle(g);
     expire(g, a);
     assert_true(poll_leases(g, b));
-    ok(g->f, instance_refresh(g->f->db, g->catalog, &id, 1, LONG_LIFE,
-                              &refreshed, &g->f->diag));
+    ok(g->f,
+       instance_refresh(g->f->db, &id, 1, LONG_LIFE, &refreshed, &g->f->diag));
     act(g, b);
     for (int c = 0; c < CONSUMERS; c++) {
         assert_int_equal(b->leases[c].count, PARTITIONS / 2);

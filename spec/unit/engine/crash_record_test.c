@@ -60,7 +60,7 @@ static void server_run(struct world *w, const char *verb)
     snprintf(text, sizeof(text), "%s DATABASE %s", verb, w->name);
     sql = db_sql_make(text_of(text), DB_HOST);
     check_ok(&w->f, db_open(&options, &db, &w->f.diag));
-    check_ok(&w->f, db_execute(db, &sql, NULL, 0, NULL, &w->f.diag));
+    check_ok(&w->f, db_execute(db, DB_BIND(&sql), NULL, &w->f.diag));
     db_close(db);
 }
 
@@ -169,13 +169,13 @@ static int world_open(void **state)
     connect_to(w);
     check_ok(f, catalog_open(db_dialect(f->db), f->names.fill, &f->catalog,
                              &f->diag));
+    db_use_catalog(f->db, f->catalog);
     schema.names = &f->names;
     check_ok(f, schema_prepare(f->db, &schema, &f->diag));
-    check_ok(f, event_store_open(db_dialect(f->db), &f->names, f->catalog,
-                                 PARTITIONS, &f->store, &f->diag));
+    check_ok(f, event_store_open(db_dialect(f->db), &f->names, PARTITIONS,
+                                 &f->store, &f->diag));
     w->env = (struct consumer_env){
         .db = f->db,
-        .catalog = f->catalog,
         .names = &f->names,
         .topics = {{event_store_topic(f->store)}, 1},
         .ids = &f->ids,
@@ -184,8 +184,8 @@ static int world_open(void **state)
         .partitions = PARTITIONS,
     };
     check_ok(f, db_begin(f->db, &f->diag));
-    check_ok(f, registry_subscribe(f->db, f->catalog, &name, SOURCE, PARTITIONS,
-                                   &f->ids, NOW, &w->row, &f->diag));
+    check_ok(f, registry_subscribe(f->db, &name, SOURCE, PARTITIONS, &f->ids,
+                                   NOW, &w->row, &f->diag));
     check_ok(f, db_commit(f->db, NULL, &f->diag));
     own_partitions(w);
     append_three(w);
@@ -434,7 +434,7 @@ a_count_taken_back_leaves_what_other_hosts_have_recorded(void **state)
     assert_true(record_crash(w));
     assert_int_equal(count_of(w, "unresolved AND partition_no IN (3, 4)"), 2);
     check_ok(f, db_begin(f->db, &f->diag));
-    check_ok(f, undelivered_recorded(f->db, f->catalog, w->row.id, SOURCE,
+    check_ok(f, undelivered_recorded(f->db, w->row.id, SOURCE,
                                      w->at[1].position - 1, w->at[1].position,
                                      &c.arena, &rows, &count, &f->diag));
     assert_int_equal(count, PARTITIONS - 1);

@@ -76,9 +76,9 @@ static enum status check(struct actor *a)
         return STATUS_OK;
     status = db_begin(k->db, &a->diag);
     if (status == STATUS_OK)
-        status = checkpoint_take(k->db, k->catalog, a->play->row.id, SOURCE,
-                                 leases, k->id, CHECKPOINT_NONE, &a->stored,
-                                 &lock, &lost, &a->diag);
+        status = checkpoint_take(k->db, a->play->row.id, SOURCE, leases, k->id,
+                                 CHECKPOINT_NONE, &a->stored, &lock, &lost,
+                                 &a->diag);
     a->passed = status == STATUS_OK && lost < 0;
     if (a->passed)
         return STATUS_OK;
@@ -98,13 +98,14 @@ static enum status write_lines(struct actor *a)
 
     for (size_t n = 0; a->passed && status == STATUS_OK && n < leases->count;
          n++) {
-        const struct db_value line[] = {
-            db_integer(
-                __atomic_add_fetch(&a->play->written, 1, __ATOMIC_RELAXED)),
-            db_integer(leases->mine[n]), db_integer(leases->generations[n])};
-
-        status = db_execute(a->i->coordinator.db, &sql, line, 3, NULL,
-                            &a->diag);
+        status = db_execute(
+            a->i->coordinator.db,
+            DB_BIND(&sql,
+                    db_integer(__atomic_add_fetch(&a->play->written, 1,
+                                                  __ATOMIC_RELAXED)),
+                    db_integer(leases->mine[n]),
+                    db_integer(leases->generations[n])),
+            NULL, &a->diag);
     }
     return status;
 }
@@ -180,7 +181,7 @@ static bool innodb_waits(struct play *p, int64_t session)
     const char *found;
     bool more, waits = false;
 
-    ok(p->g->f, db_query(p->g->f->db, &sql, NULL, 0, &rows, &p->g->f->diag));
+    ok(p->g->f, db_query(p->g->f->db, DB_BIND(&sql), &rows, &p->g->f->diag));
     ok(p->g->f, db_next(rows, &more, &p->g->f->diag));
     assert_true(more);
     buffer_append(&all, db_get_text(rows, 2).data, db_get_text(rows, 2).len);
@@ -250,7 +251,7 @@ static void see_leases(struct play *p)
     int count = 0;
     bool more, free = false;
 
-    ok(p->g->f, db_query(p->g->f->db, &sql, NULL, 0, &rows, &p->g->f->diag));
+    ok(p->g->f, db_query(p->g->f->db, DB_BIND(&sql), &rows, &p->g->f->diag));
     for (;; count++) {
         ok(p->g->f, db_next(rows, &more, &p->g->f->diag));
         if (!more)
@@ -274,7 +275,7 @@ static void see_ledger(struct play *p)
     struct db_rows *rows;
     bool more;
 
-    ok(p->g->f, db_query(p->g->f->db, &sql, NULL, 0, &rows, &p->g->f->diag));
+    ok(p->g->f, db_query(p->g->f->db, DB_BIND(&sql), &rows, &p->g->f->diag));
     for (;;) {
         ok(p->g->f, db_next(rows, &more, &p->g->f->diag));
         if (!more)
@@ -435,6 +436,7 @@ static void open_actor(struct play *p, struct actor *a)
     a->i = arrive(p->g);
     db_close(a->i->coordinator.db);
     ok(p->g->f, db_open(&options, &a->i->coordinator.db, &p->g->f->diag));
+    db_use_catalog(a->i->coordinator.db, p->g->catalog);
     checkpoints_init(&a->stored, PARTITIONS);
     if (!p->servers)
         ok(p->g->f,
@@ -456,8 +458,8 @@ static void open_play(struct play *p)
         run(f, "PRAGMA synchronous = OFF");
     run(f, "CREATE TABLE ledger (n BIGINT PRIMARY KEY, p BIGINT, g BIGINT)");
     begin(f);
-    ok(f, registry_subscribe(f->db, p->g->catalog, &name, SOURCE, PARTITIONS,
-                             &p->g->ids, 1, &p->row, &f->diag));
+    ok(f, registry_subscribe(f->db, &name, SOURCE, PARTITIONS, &p->g->ids, 1,
+                             &p->row, &f->diag));
     commit(f);
     p->holder = fixture_connect(f);
     for (int n = 0; n < ACTORS; n++)

@@ -24,22 +24,20 @@ static struct mover mover_open(struct ground *g, const char *name)
 static int64_t detect(struct ground *g, struct mover *m)
 {
     m->detector.asked_at = 0;
-    ok(g->f, high_water_mark_detect(m->db, g->catalog, TOPIC_EVENT_STORE,
-                                    &m->detector, &m->mark, &g->f->diag));
+    ok(g->f, high_water_mark_detect(m->db, TOPIC_EVENT_STORE, &m->detector,
+                                    &m->mark, &g->f->diag));
     return m->mark.mark;
 }
 
 /* Hands out a position, as an append does. */
 static int64_t draw(struct ground *g)
 {
-    const struct db_value count = db_integer(1);
     int64_t position;
     bool found;
 
     begin(g->f);
-    ok(g->f,
-       db_query_int64(g->f->db, catalog_sql(g->catalog, SQL_APPEND_POSITIONS),
-                      &count, 1, &position, &found, &g->f->diag));
+    ok(g->f, db_query_int64(g->f->db, SQL(APPEND_POSITIONS, db_integer(1)),
+                            &position, &found, &g->f->diag));
     commit(g->f);
     return position;
 }
@@ -98,7 +96,7 @@ static void another_goes_on_at_once_when_the_lease_was_given_back(void **state)
 
     (void)draw(g);
     (void)detect(g, &a);
-    ok(g->f, high_water_mark_leave(g->f->db, g->catalog, "a", &g->f->diag));
+    ok(g->f, high_water_mark_leave(g->f->db, "a", &g->f->diag));
     last = draw(g);
     assert_int_equal(detect(g, &b), last);
     assert_false(b.detector.left);
@@ -130,12 +128,14 @@ static void one_that_was_stopped_moves_nothing(void **state)
     params[1] = db_integer(mark);
     params[2] = db_integer(draw(g));
     ok(g->f, db_begin(a.db, &g->f->diag));
-    ok(g->f, db_execute(a.db, move, params, 5, &affected, &g->f->diag));
+    ok(g->f,
+       db_execute(a.db, DB_BIND_ALL(move, params), &affected, &g->f->diag));
     assert_int_equal(affected, 0);
     ok(g->f, db_commit(a.db, NULL, &g->f->diag));
     params[3] = db_string("b");
     ok(g->f, db_begin(b.db, &g->f->diag));
-    ok(g->f, db_execute(b.db, move, params, 5, &affected, &g->f->diag));
+    ok(g->f,
+       db_execute(b.db, DB_BIND_ALL(move, params), &affected, &g->f->diag));
     /* The statement works for the lease's holder. */
     assert_int_equal(affected, 1);
     db_rollback(b.db);
@@ -150,7 +150,8 @@ static int64_t rows_moved(struct ground *g, const struct mover *m,
     int64_t affected = -1;
 
     ok(g->f, db_begin(m->db, &g->f->diag));
-    ok(g->f, db_execute(m->db, sql, params, count, &affected, &g->f->diag));
+    ok(g->f, db_execute(m->db, DB_BIND_N(sql, params, count), &affected,
+                        &g->f->diag));
     db_rollback(m->db);
     return affected;
 }

@@ -91,7 +91,6 @@ static void open_counter(struct fixture *f, struct counter *c)
                         .handler = {.ops = &OPS, .code = c},
                         .dialect = db_dialect(f->db),
                         .names = &f->names,
-                        .catalog = f->catalog,
                         .store = f->store,
                         .ids = &f->ids,
                         .clock = &CLOCK,

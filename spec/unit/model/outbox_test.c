@@ -31,7 +31,7 @@ static enum status stage(struct fixture *f, const struct outgoing *messages,
                          size_t count, size_t *bad)
 {
     const struct outbox outbox = {
-        .db = f->db, .catalog = f->catalog, .names = &f->names, .ids = &f->ids};
+        .db = f->db, .names = &f->names, .ids = &f->ids};
     struct arena arena = ARENA_EMPTY;
     enum status status;
 

@@ -60,11 +60,11 @@ static void open_world(struct world *w, struct fixture *f)
     schema.names = &w->names;
     ok(f,
        catalog_open(db_dialect(f->db), w->names.fill, &w->catalog, &f->diag));
+    db_use_catalog(f->db, w->catalog);
     ok(f, schema_prepare(f->db, &schema, &f->diag));
     w->deadlines = saga_deadlines_new(&(struct saga_deadlines_options){
         .saga_type = TYPE,
         .db = f->db,
-        .catalog = w->catalog,
         .names = &w->names,
         .ids = &w->ids,
         .clock = &w->clock,
@@ -156,9 +156,8 @@ static void due(struct world *w, int64_t now_us, size_t limit)
 
     arena_reset(&w->arena);
     begin(f);
-    ok(f,
-       deadline_due(f->db, w->catalog, TYPE, &w->leases, now_us, limit, 1 << 20,
-                    &w->arena, &w->rows, &w->count, &w->whole, &f->diag));
+    ok(f, deadline_due(f->db, TYPE, &w->leases, now_us, limit, 1 << 20,
+                       &w->arena, &w->rows, &w->count, &w->whole, &f->diag));
     db_rollback(f->db);
 }
 
@@ -176,8 +175,7 @@ static int64_t next(struct world *w)
     int64_t next_us;
 
     begin(f);
-    ok(f,
-       deadline_next(f->db, w->catalog, TYPE, &w->leases, &next_us, &f->diag));
+    ok(f, deadline_next(f->db, TYPE, &w->leases, &next_us, &f->diag));
     db_rollback(f->db);
     return next_us;
 }
@@ -536,7 +534,7 @@ static void sagas_of_another_type_are_left_alone(struct world *w)
     due(w, BASE, 10);
     assert_int_equal(w->count, 3);
     begin(f);
-    ok(f, saga_deadlines_delete(f->db, w->catalog, TYPE, ids, 2, &f->diag));
+    ok(f, saga_deadlines_delete(f->db, TYPE, ids, 2, &f->diag));
     commit(f);
     due(w, BASE, 10);
     assert_int_equal(w->count, 1);
@@ -559,7 +557,7 @@ static void explain(struct world *w, enum sql_statement statement,
     buffer_append_text(&text, catalog_sql(w->catalog, statement)->text);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
     begin(f);
-    ok(f, db_query(f->db, &sql, params, nparams, &found, &f->diag));
+    ok(f, db_query(f->db, DB_BIND_N(&sql, params, nparams), &found, &f->diag));
     for (ok(f, db_next(found, &more, &f->diag)); more;
          ok(f, db_next(found, &more, &f->diag)))
         for (size_t i = 0; i < db_columns(found); i++)

@@ -108,7 +108,6 @@ static void store_deadlines(struct world *w)
     struct saga_deadlines *deadlines = saga_deadlines_new(
         &(struct saga_deadlines_options){.saga_type = TYPE,
                                          .db = f->db,
-                                         .catalog = w->catalog,
                                          .names = &w->names,
                                          .ids = &w->ids,
                                          .clock = &w->clock,
@@ -134,7 +133,7 @@ static void store_messages(struct world *w)
 {
     struct fixture *f = w->f;
     const struct outbox outbox = {
-        .db = f->db, .catalog = w->catalog, .names = &w->names, .ids = &w->ids};
+        .db = f->db, .names = &w->names, .ids = &w->ids};
     struct outgoing *messages = arena_alloc_zero(&w->arena,
                                                  SAGAS * sizeof(*messages));
     size_t bad;
@@ -169,8 +168,8 @@ static void store_sagas(struct world *w)
         owners[i] = (struct saga_step_owner){w->saga_ids[i], &w->steps[i],
                                              NULL};
     }
-    saga_instances_init(&instances, TYPE, &w->names, w->catalog);
-    saga_step_store_init(&store, TYPE, &w->names, w->catalog);
+    saga_instances_init(&instances, TYPE, &w->names);
+    saga_step_store_init(&store, TYPE, &w->names);
     begin(f);
     ok(f, saga_instances_insert(&instances, f->db, rows, SAGAS, 0, &w->arena,
                                 &f->diag));
@@ -191,6 +190,7 @@ static void open_world(struct world *w, struct fixture *f)
     schema.names = &w->names;
     ok(f,
        catalog_open(db_dialect(f->db), w->names.fill, &w->catalog, &f->diag));
+    db_use_catalog(f->db, w->catalog);
     ok(f, schema_prepare(f->db, &schema, &f->diag));
     if (strcmp(db_dialect(f->db), "postgres") == 0) {
         run(f, "ALTER TABLE SAGA_INSTANCES SET (autovacuum_enabled = off)");
@@ -276,7 +276,7 @@ static void explain(struct world *w, const struct look *look,
     buffer_append_text(&text, catalog_sql(w->catalog, look->statement)->text);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
     begin(f);
-    ok(f, db_query(f->db, &sql, params, nparams, &found, &f->diag));
+    ok(f, db_query(f->db, DB_BIND_N(&sql, params, nparams), &found, &f->diag));
     for (ok(f, db_next(found, &more, &f->diag)); more;
          ok(f, db_next(found, &more, &f->diag))) {
         buffer_append_char(plan, '\n');

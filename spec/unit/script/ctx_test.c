@@ -99,7 +99,7 @@ static void expect_rows(const char *body, const char *wanted)
     bench_open(&b, "sql_projection", body);
     if (apply(&b) != STATUS_OK)
         fail_msg("%s / %s", b.failure.reason, b.diag.message);
-    assert_int_equal(db_query(b.db, &sql, NULL, 0, &result, &b.diag),
+    assert_int_equal(db_query(b.db, DB_BIND(&sql), &result, &b.diag),
                      STATUS_OK);
     while (db_next(result, &more, &b.diag) == STATUS_OK && more)
         buffer_printf(&rows, TEXT_FORMAT " %lld|",

@@ -53,7 +53,6 @@ static enum status call(struct writer *w, struct db *db, const char *table,
                         const char *events, int64_t *position)
 {
     char text[1024];
-    struct db_value params[] = {db_string(id), db_string(expected)};
     struct db_sql sql;
     bool found;
 
@@ -62,7 +61,8 @@ static enum status call(struct writer *w, struct db *db, const char *table,
              " 'spec.thing', ?1, ?2, %s)",
              table, events);
     sql = sql_of(text);
-    return db_query_int64(db, &sql, params, 2, position, &found, &w->f.diag);
+    return db_query_int64(db, DB_BIND(&sql, db_string(id), db_string(expected)),
+                          position, &found, &w->f.diag);
 }
 
 static int64_t append(struct writer *w, const char *id, const char *expected,
@@ -110,8 +110,8 @@ static void partitions_are_those_of_the_host(void **state)
         bool found;
 
         append(w, vectors[i].id, "none", ONE);
-        ok(&w->f, db_query_int64(w->f.db, &sql, &param, 1, &partition, &found,
-                                 &w->f.diag));
+        ok(&w->f, db_query_int64(w->f.db, DB_BIND(&sql, param), &partition,
+                                 &found, &w->f.diag));
         assert_int_equal(partition, vectors[i].partition);
     }
 }

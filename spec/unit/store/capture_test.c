@@ -19,9 +19,8 @@ static int world_open(void **state)
 
     fixture_open(&fixture);
     w->f = fixture;
-    check_ok(w->f,
-             capture_open(db_dialect(w->f->db), &w->f->names, w->f->catalog,
-                          PARTITIONS, &w->capture, &w->f->diag));
+    check_ok(w->f, capture_open(db_dialect(w->f->db), &w->f->names, PARTITIONS,
+                                &w->capture, &w->f->diag));
     *state = w;
     return 0;
 }

@@ -39,8 +39,7 @@ static struct compaction find(struct fixture *f)
     struct compaction compaction = {.through = 0};
     bool found;
 
-    check_ok(f,
-             compaction_next(f->db, f->catalog, &compaction, &found, &f->diag));
+    check_ok(f, compaction_next(f->db, &compaction, &found, &f->diag));
     assert_true(found);
     assert_text(buffer_text(&compaction.source), "read-model:t");
     return compaction;
@@ -51,8 +50,7 @@ static struct compaction_report step(struct fixture *f,
 {
     struct compaction_report report;
 
-    check_ok(f, compaction_step(f->db, f->catalog, &small, compaction, &report,
-                                &f->diag));
+    check_ok(f, compaction_step(f->db, &small, compaction, &report, &f->diag));
     return report;
 }
 
@@ -62,9 +60,9 @@ static void step_conflicts(struct fixture *f, struct compaction *compaction)
         f, "SELECT count(*) FROM READ_MODEL_CAPTURE_RECORDS");
     struct compaction_report report;
 
-    assert_int_equal(compaction_step(f->db, f->catalog, &small, compaction,
-                                     &report, &f->diag),
-                     STATUS_CONFLICT);
+    assert_int_equal(
+        compaction_step(f->db, &small, compaction, &report, &f->diag),
+        STATUS_CONFLICT);
     assert_int_equal(
         integer_of(f, "SELECT count(*) FROM READ_MODEL_CAPTURE_RECORDS"),
         before);

@@ -124,8 +124,8 @@ static void a_page_that_is_read_with_the_mark_ends_there(void **state)
     struct high_water_mark mark;
 
     append_six(f);
-    check_ok(f, high_water_mark_advance(f->db, f->catalog, TOPIC_EVENT_STORE,
-                                        &mark, &f->diag));
+    check_ok(
+        f, high_water_mark_advance(f->db, TOPIC_EVENT_STORE, &mark, &f->diag));
     check_ok(f, page_cache_load_with_mark(&cache, topic, f->db, &everything,
                                           &range, &mark, &f->diag));
     assert_int_equal(mark.mark, 6);
@@ -305,7 +305,8 @@ static void explain(struct fixture *f, enum sql_statement statement,
     check_ok(f, catalog_fill(raw, own, &sql, &f->diag));
     buffer_append_string(&sql, " ORDER BY global_position LIMIT ?3");
     prepared = db_sql_make(buffer_text(&sql), DB_HOST);
-    check_ok(f, db_query(f->db, &prepared, params, nparams, &rows, &f->diag));
+    check_ok(f, db_query(f->db, DB_BIND_N(&prepared, params, nparams), &rows,
+                         &f->diag));
     while (more) {
         check_ok(f, db_next(rows, &more, &f->diag));
         if (more) {

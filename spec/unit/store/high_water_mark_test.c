@@ -11,15 +11,14 @@ static struct high_water_mark read_mark(struct fixture *f)
 {
     struct high_water_mark mark;
 
-    check_ok(f, high_water_mark_read(f->db, f->catalog, TOPIC_EVENT_STORE,
-                                     &mark, &f->diag));
+    check_ok(f,
+             high_water_mark_read(f->db, TOPIC_EVENT_STORE, &mark, &f->diag));
     return mark;
 }
 
 static enum status advance(struct fixture *f, struct high_water_mark *mark)
 {
-    return high_water_mark_advance(f->db, f->catalog, TOPIC_EVENT_STORE, mark,
-                                   &f->diag);
+    return high_water_mark_advance(f->db, TOPIC_EVENT_STORE, mark, &f->diag);
 }
 
 static void starts_at_0(void **state)
@@ -88,15 +87,16 @@ static void refuses_an_older_copy_of_the_database(void **state)
 static void loses_the_compare_and_set_when_the_mark_has_moved(void **state)
 {
     struct fixture *f = *state;
-    struct db_value params[] = {db_string(TOPIC_EVENT_STORE), db_integer(0),
-                                db_integer(1), db_null(), db_integer(0)};
     int64_t affected = -1;
 
     run_sql(f, "UPDATE EVENT_STORE_GLOBAL_POSITION SET val = 5");
     run_sql(f, "UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = 5"
                " WHERE topic_name = 'event-store'");
-    check_ok(f, db_execute(f->db, catalog_sql(f->catalog, SQL_MARK_ADVANCE),
-                           params, 5, &affected, &f->diag));
+    check_ok(f, db_execute(f->db,
+                           SQL(MARK_ADVANCE, db_string(TOPIC_EVENT_STORE),
+                               db_integer(0), db_integer(1), db_null(),
+                               db_integer(0)),
+                           &affected, &f->diag));
     assert_int_equal(affected, 0);
     assert_int_equal(read_mark(f).mark, 5);
 }
@@ -106,9 +106,8 @@ static void names_a_topic_without_a_row(void **state)
     struct fixture *f = *state;
     struct high_water_mark mark = {.mark = 7};
 
-    assert_int_equal(
-        high_water_mark_read(f->db, f->catalog, "elsewhere", &mark, &f->diag),
-        STATUS_CONFIG);
+    assert_int_equal(high_water_mark_read(f->db, "elsewhere", &mark, &f->diag),
+                     STATUS_CONFIG);
     expect_message(f, "topic elsewhere has no high-water mark");
     assert_int_equal(mark.mark, 7);
 }

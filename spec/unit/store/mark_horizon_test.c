@@ -126,8 +126,8 @@ static void who_holds_it_is_named(void **state)
     if (strstr(w->detector.blocked, part) == NULL ||
         strstr(w->detector.blocked, "application moontide") == NULL)
         fail_msg("%s", w->detector.blocked);
-    ok(&w->f, high_water_mark_blocker(w->f.db, w->catalog, TOPIC_EVENT_STORE,
-                                      &sentence, &w->f.diag));
+    ok(&w->f, high_water_mark_blocker(w->f.db, TOPIC_EVENT_STORE, &sentence,
+                                      &w->f.diag));
     assert_non_null(strstr(sentence.data, part));
     end(w, holder, true);
     assert_int_equal(detect(w), held + 5);
@@ -208,12 +208,12 @@ static void a_reader_without_rights_reads_to_the_safe_end(void **state)
     int64_t upto = -1;
     int64_t position = draw(w, writer, 1);
 
-    ok(&w->f, high_water_mark_poll(w->f.db, w->catalog, TOPIC_EVENT_STORE,
-                                   &upto, &w->f.diag));
+    ok(&w->f,
+       high_water_mark_poll(w->f.db, TOPIC_EVENT_STORE, &upto, &w->f.diag));
     assert_int_equal(upto, 0);
     end(w, writer, true);
-    ok(&w->f, high_water_mark_poll(w->f.db, w->catalog, TOPIC_EVENT_STORE,
-                                   &upto, &w->f.diag));
+    ok(&w->f,
+       high_water_mark_poll(w->f.db, TOPIC_EVENT_STORE, &upto, &w->f.diag));
     assert_int_equal(upto, position);
     db_close(writer);
 }
@@ -272,9 +272,8 @@ static void an_older_copy_is_refused(void **state)
     end(w, writer, true);
     assert_int_equal(detect(w), 5);
     run(&w->f, "SELECT setval('event_store_global_position', 3)");
-    assert_int_equal(high_water_mark_detect(w->f.db, w->catalog,
-                                            TOPIC_EVENT_STORE, &w->detector,
-                                            &w->mark, &w->f.diag),
+    assert_int_equal(high_water_mark_detect(w->f.db, TOPIC_EVENT_STORE,
+                                            &w->detector, &w->mark, &w->f.diag),
                      STATUS_REFUSED);
     assert_says(&w->f, "ends at position 3, below its high-water mark 5");
     db_close(writer);

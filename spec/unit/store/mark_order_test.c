@@ -24,18 +24,18 @@ struct writing {
 /* One append: draws, writes the position down, ends either way. */
 static bool write_once(struct writing *t)
 {
-    struct db_value count = db_integer(1);
     struct db_sql insert = sql_of("INSERT INTO ledger VALUES (?1)");
     struct db_value position;
     int64_t drawn;
     bool found;
 
     if (db_begin(t->db, &t->diag) != STATUS_OK ||
-        db_query_int64(t->db, catalog_sql(t->w->catalog, SQL_APPEND_POSITIONS),
-                       &count, 1, &drawn, &found, &t->diag) != STATUS_OK)
+        db_query_int64(t->db, SQL(APPEND_POSITIONS, db_integer(1)), &drawn,
+                       &found, &t->diag) != STATUS_OK)
         return false;
     position = db_integer(drawn);
-    if (db_queue(t->db, &insert, &position, 1, 1, 0, &t->diag) != STATUS_OK)
+    if (db_queue(t->db, DB_BIND(&insert, position), 1, 0, &t->diag) !=
+        STATUS_OK)
         return false;
     if (rand_r(&t->seed) % 4 == 0) {
         db_rollback(t->db);
@@ -56,12 +56,11 @@ static void *write_on(void *arg)
 static int64_t count_up_to(struct world *w, int64_t position)
 {
     struct db_sql sql = sql_of("SELECT count(*) FROM ledger WHERE p <= ?1");
-    struct db_value param = db_integer(position);
     int64_t count = 0;
     bool found;
 
-    ok(&w->f,
-       db_query_int64(w->f.db, &sql, &param, 1, &count, &found, &w->f.diag));
+    ok(&w->f, db_query_int64(w->f.db, DB_BIND(&sql, db_integer(position)),
+                             &count, &found, &w->f.diag));
     return count;
 }
 
@@ -121,7 +120,7 @@ static void *draw_on(void *arg)
     bool found;
 
     while (!__atomic_load_n(t->stop, __ATOMIC_RELAXED) && !t->failed)
-        t->failed = db_query_int64(t->db, &draw, NULL, 0, &count, &found,
+        t->failed = db_query_int64(t->db, DB_BIND(&draw), &count, &found,
                                    &t->diag) != STATUS_OK;
     return NULL;
 }

@@ -35,8 +35,9 @@ static void open_store(struct fixture *f, struct store *s)
     ok(f, schema_verify(f->db, &options, &f->diag));
     ok(f,
        catalog_open(db_dialect(f->db), s->names.fill, &s->catalog, &f->diag));
-    ok(f, event_store_open(db_dialect(f->db), &s->names, s->catalog, PARTITIONS,
-                           &s->store, &f->diag));
+    db_use_catalog(f->db, s->catalog);
+    ok(f, event_store_open(db_dialect(f->db), &s->names, PARTITIONS, &s->store,
+                           &f->diag));
 }
 
 static void close_store(struct store *s)

@@ -25,9 +25,9 @@ static void open_rig(struct rig *rig, struct fixture *f, const char *script)
         ok(f, db_script(f->db, text_of(script), DB_HOST, &f->diag));
     ok(f, catalog_open(db_dialect(f->db), rig->names.fill, &rig->catalog,
                        &f->diag));
+    db_use_catalog(f->db, rig->catalog);
     ok(f, db_begin(f->db, &f->diag));
-    ok(f, state_table_open(&rig->state, f->db, rig->catalog, &rig->names,
-                           &f->diag));
+    ok(f, state_table_open(&rig->state, f->db, &rig->names, &f->diag));
 }
 
 static void close_rig(struct rig *rig)

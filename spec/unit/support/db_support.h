@@ -49,6 +49,8 @@ static inline struct db *fixture_open(struct fixture *f, int64_t busy_timeout)
 
     if (db_open(&options, &db, &f->diag) != STATUS_OK)
         fail_msg("open: %s", f->diag.message);
+    if (f->db != NULL)
+        db_use_catalog(db, db_catalog(f->db));
     return db;
 }
 
@@ -228,7 +230,7 @@ static inline enum status try_run(struct fixture *f, struct db *db,
 {
     struct db_sql sql = sql_of(text);
 
-    return db_execute(db, &sql, NULL, 0, NULL, &f->diag);
+    return db_execute(db, DB_BIND(&sql), NULL, &f->diag);
 }
 
 static inline void ok(struct fixture *f, enum status status)
@@ -260,7 +262,7 @@ static inline int64_t number_from(struct fixture *f, struct db *db,
     int64_t value;
     bool found;
 
-    ok(f, db_query_int64(db, &sql, NULL, 0, &value, &found, &f->diag));
+    ok(f, db_query_int64(db, DB_BIND(&sql), &value, &found, &f->diag));
     return found ? value : INT64_MIN;
 }
 
@@ -296,9 +298,9 @@ static inline void queue_one(struct fixture *f, const char *text, int64_t value,
                              int64_t expect, int64_t tag)
 {
     struct db_sql sql = sql_of(text);
-    struct db_value param = db_integer(value);
 
-    ok(f, db_queue(f->db, &sql, &param, 1, expect, tag, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND(&sql, db_integer(value)), expect, tag,
+                   &f->diag));
 }
 
 static inline void insert_later(struct fixture *f, int64_t value, int64_t tag)

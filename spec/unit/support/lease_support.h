@@ -47,6 +47,7 @@ static inline int ground_open(void **state, struct fixture *f)
     ok(f, schema_prepare(f->db, &schema, &f->diag));
     ok(f,
        catalog_open(db_dialect(f->db), g->names.fill, &g->catalog, &f->diag));
+    db_use_catalog(f->db, g->catalog);
     g->times = (struct coordinator_times){
         .duration = LONG_LIFE,
         .heartbeat = LONG_LIFE / 5,
@@ -62,8 +63,8 @@ static inline struct instance *arrive(struct ground *g)
     struct instance *i = &g->instances[g->count++];
 
     assert_true(g->count <= INSTANCES);
-    coordinator_init(&i->coordinator, fixture_connect(g->f), g->catalog,
-                     &g->times, PARTITIONS, &g->ids, NULL);
+    coordinator_init(&i->coordinator, fixture_connect(g->f), &g->times,
+                     PARTITIONS, &g->ids, NULL);
     for (int c = 0; c < CONSUMERS; c++) {
         leases_init(&i->leases[c], PARTITIONS);
         i->consumers[c] = (struct coordinator_consumer){

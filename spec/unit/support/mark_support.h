@@ -34,7 +34,7 @@ static inline void server_execute(struct world *w, const char *text)
     struct db *db;
 
     if (db_open(&options, &db, &w->f.diag) != STATUS_OK ||
-        db_execute(db, &sql, NULL, 0, NULL, &w->f.diag) != STATUS_OK)
+        db_execute(db, DB_BIND(&sql), NULL, &w->f.diag) != STATUS_OK)
         fail_msg("%s", w->f.diag.message);
     db_close(db);
 }
@@ -69,6 +69,7 @@ static inline int world_setup(void **state)
     ok(&w->f, schema_prepare(w->f.db, &schema, &w->f.diag));
     ok(&w->f, catalog_open(db_dialect(w->f.db), w->names.fill, &w->catalog,
                            &w->f.diag));
+    db_use_catalog(w->f.db, w->catalog);
     *state = w;
     return 0;
 }
@@ -90,23 +91,22 @@ static inline int world_teardown(void **state)
 static inline int64_t detect(struct world *w)
 {
     w->detector.asked_at = 0; /* the pause between looks is not waited for */
-    ok(&w->f, high_water_mark_detect(w->f.db, w->catalog, TOPIC_EVENT_STORE,
-                                     &w->detector, &w->mark, &w->f.diag));
+    ok(&w->f, high_water_mark_detect(w->f.db, TOPIC_EVENT_STORE, &w->detector,
+                                     &w->mark, &w->f.diag));
     return w->mark.mark;
 }
 
 /* Draws positions as an append does, in its open transaction; the first. */
 static inline int64_t draw(struct world *w, struct db *writer, int64_t count)
 {
-    struct db_value param = db_integer(count);
     struct db_rows *rows;
     int64_t first;
     bool more;
 
     if (!db_in_transaction(writer))
         ok(&w->f, db_begin(writer, &w->f.diag));
-    ok(&w->f, db_query(writer, catalog_sql(w->catalog, SQL_APPEND_POSITIONS),
-                       &param, 1, &rows, &w->f.diag));
+    ok(&w->f, db_query(writer, SQL(APPEND_POSITIONS, db_integer(count)), &rows,
+                       &w->f.diag));
     ok(&w->f, db_next(rows, &more, &w->f.diag));
     assert_true(more);
     first = db_get_int64(rows, 0);
@@ -136,8 +136,8 @@ static inline void *detect_aside(void *arg)
 {
     struct thread *t = arg;
 
-    t->status = high_water_mark_detect(t->db, t->w->catalog, TOPIC_EVENT_STORE,
-                                       &t->detector, &t->mark, &t->diag);
+    t->status = high_water_mark_detect(t->db, TOPIC_EVENT_STORE, &t->detector,
+                                       &t->mark, &t->diag);
     return NULL;
 }
 

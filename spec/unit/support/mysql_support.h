@@ -236,7 +236,7 @@ static inline enum status try_on(struct fixture *f, struct db *db,
 {
     struct db_sql sql = sql_of(text);
 
-    return db_execute(db, &sql, NULL, 0, NULL, &f->diag);
+    return db_execute(db, DB_BIND(&sql), NULL, &f->diag);
 }
 
 static inline enum status try_run(struct fixture *f, const char *text)
@@ -273,7 +273,7 @@ static inline int64_t number_from(struct fixture *f, struct db *db,
     int64_t value;
     bool found;
 
-    ok(f, db_query_int64(db, &sql, NULL, 0, &value, &found, &f->diag));
+    ok(f, db_query_int64(db, DB_BIND(&sql), &value, &found, &f->diag));
     return found ? value : INT64_MIN;
 }
 
@@ -286,9 +286,9 @@ static inline void queue_one(struct fixture *f, const char *text, int64_t value,
                              int64_t expect, int64_t tag)
 {
     struct db_sql sql = sql_of(text);
-    struct db_value param = db_integer(value);
 
-    ok(f, db_queue(f->db, &sql, &param, 1, expect, tag, &f->diag));
+    ok(f, db_queue(f->db, DB_BIND(&sql, db_integer(value)), expect, tag,
+                   &f->diag));
 }
 
 static inline void assert_says(const struct fixture *f, const char *part)

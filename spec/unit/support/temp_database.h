@@ -114,7 +114,7 @@ static inline int64_t temp_database_number(struct db *db, const char *query,
     bool found = false;
 
     assert_ok(db_begin_read(db, &diag), &diag);
-    assert_ok(db_query_int64(db, &sql, NULL, 0, &value, &found, &diag), &diag);
+    assert_ok(db_query_int64(db, DB_BIND(&sql), &value, &found, &diag), &diag);
     db_rollback(db);
     return found ? value : fallback;
 }

@@ -51,10 +51,11 @@ static inline int fixture_open(void **state)
     check_ok(f, db_open(&options, &f->db, &f->diag));
     check_ok(f, catalog_open(db_dialect(f->db), f->names.fill, &f->catalog,
                              &f->diag));
+    db_use_catalog(f->db, f->catalog);
     schema.names = &f->names;
     check_ok(f, schema_prepare(f->db, &schema, &f->diag));
-    check_ok(f, event_store_open(db_dialect(f->db), &f->names, f->catalog,
-                                 PARTITIONS, &f->store, &f->diag));
+    check_ok(f, event_store_open(db_dialect(f->db), &f->names, PARTITIONS,
+                                 &f->store, &f->diag));
     *state = f;
     return 0;
 }
@@ -132,7 +133,7 @@ static inline int64_t integer_of(struct fixture *f, const char *sql)
     int64_t value = 0;
     bool found = false;
 
-    check_ok(f, db_query_int64(f->db, &statement, NULL, 0, &value, &found,
+    check_ok(f, db_query_int64(f->db, DB_BIND(&statement), &value, &found,
                                &f->diag));
     assert_true(found);
     return value;

@@ -98,7 +98,7 @@ static enum status scan_ahead(const struct claim *likely,
         return STATUS_OK;
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK)
         status = type_change_find_conflict(&change, &row, scan, &before,
                                            &conflict, diag);
@@ -149,11 +149,9 @@ static enum status record_stop(struct application *app,
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = owner_await(app->db, app->catalog, adoption->owner.consumer_id,
-                             reason, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
+        status = owner_await(app->db, adoption->owner.consumer_id, reason,
+                             diag);
+    status = db_end(app->db, status, diag);
     if (status == STATUS_OK && !adoption->logged)
         log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
                   "has stopped: %s", reason != NULL ? reason : OWNER_ABANDONED);

@@ -58,9 +58,9 @@ enum status align_for_types(const struct type_change *change, struct diag *diag)
             status = progress_find(&s, former->types, former->ntypes, p, at,
                                    s.mark.mark, &first, diag);
             if (status == STATUS_OK && first - 1 > at && first > 1)
-                status = checkpoint_advance(
-                    app->db, app->catalog, former->owner.consumer_id,
-                    s.d->source, &p, 1, first - 1, diag);
+                status = checkpoint_advance(app->db, former->owner.consumer_id,
+                                            s.d->source, &p, 1, first - 1,
+                                            diag);
             if (status == STATUS_OK)
                 status = db_flush(app->db, NULL, diag);
         }
@@ -83,9 +83,8 @@ static enum status close_gap(const struct key_change *change,
     for (int p = 0; p < checkpoints->partitions; p++)
         if (checkpoints->position[p] < highest)
             lagging[count++] = p;
-    status = checkpoint_advance(app->db, app->catalog,
-                                change->former->owner.consumer_id, source,
-                                lagging, count, highest, diag);
+    status = checkpoint_advance(app->db, change->former->owner.consumer_id,
+                                source, lagging, count, highest, diag);
     if (status == STATUS_OK)
         status = db_flush(app->db, NULL, diag);
     mem_free(lagging);

@@ -75,7 +75,7 @@ static enum status lock(struct claims *all, struct claim *claim, bool *locked,
     claim->next = next;
     *locked = true;
     /* Checkpoints are locked before leases, as in a batch. */
-    return checkpoint_lock_all(app->db, app->catalog, owner->consumer_id, diag);
+    return checkpoint_lock_all(app->db, owner->consumer_id, diag);
 }
 
 static enum status read_manifest(struct claims *all, struct diag *diag)
@@ -92,7 +92,7 @@ static enum status read_manifest(struct claims *all, struct diag *diag)
 enum status claims_read(struct claims *all, struct diag *diag)
 {
     struct application *app = all->deployment->app;
-    enum status status = state_table_open(&all->state, app->db, app->catalog,
+    enum status status = state_table_open(&all->state, app->db,
                                           &app->settings->names, diag);
 
     return status == STATUS_OK ? read_manifest(all, diag) : status;
@@ -103,7 +103,7 @@ enum status claims_begin(struct claims *all, const struct declaration *list,
 {
     struct application *app = all->deployment->app;
     bool locked = false;
-    enum status status = state_table_open(&all->state, app->db, app->catalog,
+    enum status status = state_table_open(&all->state, app->db,
                                           &app->settings->names, diag);
 
     all->list = arena_alloc_zero(&all->arena, (count + 1) * sizeof(*all->list));
@@ -141,8 +141,7 @@ static enum status keep_read_models(struct claims *all,
     struct fingerprint before;
     struct consumer_row row;
     enum type_scan_answer conflict = TYPE_SCAN_ABSENT;
-    enum status status = registry_read(app->db, app->catalog, &name, &row,
-                                       diag);
+    enum status status = registry_read(app->db, &name, &row, diag);
 
     if (status != STATUS_OK ||
         fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
@@ -159,7 +158,7 @@ static enum status keep_read_models(struct claims *all,
         return diag_set(diag, STATUS_CONFLICT,
                         "projection '%s' has passed an event of a changed type",
                         d->name);
-    return registry_fingerprint_set(app->db, app->catalog, &row, text, diag);
+    return registry_fingerprint_set(app->db, &row, text, diag);
 }
 
 /* Only hosts that still run have passed the latest events, except reserved
@@ -202,7 +201,7 @@ static enum status reserve_types(struct claims *all, const struct claim *claim,
     status = owner_awaited_write(&all->state, owner.consumer_id, &awaited,
                                  diag);
     if (status == STATUS_OK)
-        status = owner_write(app->db, app->catalog, &owner, true, diag);
+        status = owner_write(app->db, &owner, true, diag);
     return status == STATUS_OK
                ? deployment_fence(all->deployment, &name, true, diag)
                : status;
@@ -222,7 +221,7 @@ static enum status take(struct claims *all, struct claim *claim,
     enum status status;
 
     if (claim->next.role == OWNER_ANY)
-        return owner_write(app->db, app->catalog, &claim->next, true, diag);
+        return owner_write(app->db, &claim->next, true, diag);
     status = key_change_detect(&change, &rekeys, diag);
     if (status == STATUS_OK && rekeys)
         status = key_change_check(&change, diag);
@@ -244,7 +243,7 @@ static enum status take(struct claims *all, struct claim *claim,
                                      &claim->awaited, diag);
     claim->next.is_stand_in = claim->awaited.count > 0;
     if (status == STATUS_OK)
-        status = owner_write(app->db, app->catalog, &claim->next, true, diag);
+        status = owner_write(app->db, &claim->next, true, diag);
     /* Two key functions must never run at the same time, and unsaved progress
      * may have passed an event of a projection's new type. */
     return status == STATUS_OK
@@ -371,8 +370,7 @@ enum status claims_lock_moves(struct claims *all, struct moves *m,
         const struct party *p = i % 2 ? m->list[i / 2].to : m->list[i / 2].from;
 
         if (p->row.exists)
-            status = checkpoint_lock_all(m->app->db, m->app->catalog, p->row.id,
-                                         diag);
+            status = checkpoint_lock_all(m->app->db, p->row.id, diag);
     }
     if (status != STATUS_OK || m->count == 0)
         return status;
@@ -403,9 +401,7 @@ enum status claim_types(const struct deployment *deployment,
                                 &all.release, diag);
     if (status == STATUS_OK)
         status = claims_take(&all, diag);
-    if (status == STATUS_OK)
-        status = db_commit(deployment->app->db, NULL, diag);
-    db_rollback(deployment->app->db);
+    status = db_end(deployment->app->db, status, diag);
     claims_free(&all);
     return status;
 }

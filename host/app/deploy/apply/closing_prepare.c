@@ -18,15 +18,14 @@ struct storing {
 
 static enum status exclude_older(struct application *app, struct diag *diag)
 {
-    const struct db_value wanted = db_integer(SCHEMA_VERSION_CLOSING);
     bool admits;
     enum status status = closing_admits_older(app, &admits, diag);
 
     if (!admits)
         return status;
-    status = db_execute(app->db,
-                        catalog_sql(app->catalog, SQL_SCHEMA_VERSION_RAISE),
-                        &wanted, 1, NULL, diag);
+    status = db_execute(
+        app->db, SQL(SCHEMA_VERSION_RAISE, db_integer(SCHEMA_VERSION_CLOSING)),
+        NULL, diag);
     if (status != STATUS_PERMANENT || !diag->denied)
         return status;
     diag->status = STATUS_REFUSED;
@@ -48,10 +47,7 @@ static enum status store_once(void *arg, struct diag *diag)
     if (status == STATUS_OK)
         status = closed_streams_allow(s->app->store, &s->state,
                                       s->declaration->name, diag);
-    if (status == STATUS_OK)
-        status = db_commit(s->app->db, NULL, diag);
-    db_rollback(s->app->db);
-    return status;
+    return db_end(s->app->db, status, diag);
 }
 
 static bool is_used(const struct script *script)
@@ -76,8 +72,7 @@ enum status closing_prepare(struct application *app,
     if (!is_used(script))
         return STATUS_OK;
     archived_events_expect(app->store);
-    status = state_table_open(&s.state, app->db, app->catalog,
-                              &app->settings->names, diag);
+    status = state_table_open(&s.state, app->db, &app->settings->names, diag);
     if (status == STATUS_OK)
         status = closing_find_new(&s.state, script, &s.declaration, diag);
     if (status != STATUS_OK || s.declaration == NULL)

@@ -35,7 +35,7 @@ static enum status add_rival(struct application *app,
     struct arena arena = ARENA_EMPTY;
     const char *successor = NULL;
     struct owner owner;
-    enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
+    enum status status = owner_read(app->db, &name, &owner, diag);
 
     if (status == STATUS_OK && declaration_is_projection(d))
         status = shadow_read(&shadow, diag);

@@ -11,9 +11,7 @@ static enum status store(struct db *db, const struct contracts *changed,
     if (status == STATUS_OK)
         status = db_queue_bulk(db, DB_UPSERT, &changed->table, changed->rows,
                                changed->count, -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+    status = db_end(db, status, diag);
     /* Ignore a conflict: another worker is storing the same rows. */
     return status == STATUS_CONFLICT || status == STATUS_UNIQUE ? STATUS_OK
                                                                 : status;

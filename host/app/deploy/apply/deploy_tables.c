@@ -157,10 +157,9 @@ enum status deploy_tables_restore(struct application *app,
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK && !row.exists)
-        status = former_read(app->db, app->catalog, d->name, &arena, &successor,
-                             diag);
+        status = former_read(app->db, d->name, &arena, &successor, diag);
     db_rollback(app->db);
     *lost = status == STATUS_OK && !row.exists && successor == NULL;
     arena_free(&arena);

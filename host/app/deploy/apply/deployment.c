@@ -24,14 +24,12 @@ enum status deployment_fence(const struct deployment *deployment,
     const struct db_value update[] = {
         db_text_value(type), db_text_value(consumer),
         db_texts(deployment->instances, all ? 0 : deployment->ninstances)};
-    enum status status = db_queue(
-        app->db, catalog_sql(app->catalog, SQL_OWNERSHIP_INSERT), insert, 3,
-        DB_ANY_ROWS, -1, diag);
+    enum status status = db_write(
+        app->db, DB_BIND_ALL(SQL_OWNERSHIP_INSERT, insert), diag);
 
     if (status != STATUS_OK)
         return status;
-    return db_queue(app->db, catalog_sql(app->catalog, SQL_OWNERSHIP_FENCE),
-                    update, 3, DB_ANY_ROWS, -1, diag);
+    return db_write(app->db, DB_BIND_ALL(SQL_OWNERSHIP_FENCE, update), diag);
 }
 
 static enum status record_features(const struct deployment *deployment,
@@ -55,9 +53,7 @@ static enum status finish(const struct deployment *deployment,
 {
     struct application *app = deployment->app;
 
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
+    status = db_end(app->db, status, diag);
     FEATURE_EACH (f, app->settings, status == STATUS_OK)
         if (f->deploy.claim != NULL)
             status = f->deploy.claim(deployment, diag);
@@ -118,7 +114,7 @@ enum status deployment_claim_features(const struct deployment *deployment,
 {
     struct application *app = deployment->app;
     struct state_table state;
-    enum status status = state_table_open(&state, app->db, app->catalog,
+    enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
     if (status == STATUS_OK)

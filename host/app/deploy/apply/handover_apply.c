@@ -15,20 +15,19 @@ static enum status seek(const struct deployment *deployment,
                                    t->targets[index]};
     const int64_t lowest = checkpoints_lowest(&to);
     struct consumer_row row;
-    enum status status = registry_subscribe(
-        app->db, app->catalog, &t->party->name, source, to.partitions,
-        &app->ids, clock_now(&app->clock), &row, diag);
+    enum status status = registry_subscribe(app->db, &t->party->name, source,
+                                            to.partitions, &app->ids,
+                                            clock_now(&app->clock), &row, diag);
 
     if (status == STATUS_OK)
-        status = db_execute(
-            app->db, catalog_sql(app->catalog, SQL_CHECKPOINT_SEEK),
-            (struct db_value[]){db_string(row.id), db_string(source),
-                                db_integer(lowest)},
-            3, NULL, diag);
+        status = db_execute(app->db,
+                            SQL(CHECKPOINT_SEEK, db_string(row.id),
+                                db_string(source), db_integer(lowest)),
+                            NULL, diag);
     for (int64_t p = 0; status == STATUS_OK && p < to.partitions; p++) {
         if (to.position[p] > lowest)
-            status = checkpoint_advance(app->db, app->catalog, row.id, source,
-                                        &p, 1, to.position[p], diag);
+            status = checkpoint_advance(app->db, row.id, source, &p, 1,
+                                        to.position[p], diag);
         if (status == STATUS_OK)
             status = db_flush(app->db, NULL, diag);
     }
@@ -37,8 +36,8 @@ static enum status seek(const struct deployment *deployment,
             status = transfer_events(deployment->script, t, &t->handovers[i],
                                      row.id, diag);
     if (status == STATUS_OK)
-        status = owner_deploy(app->db, app->catalog, row.id,
-                              t->party->d->version, true, diag);
+        status = owner_deploy(app->db, row.id, t->party->d->version, true,
+                              diag);
     return status == STATUS_OK ? db_flush(app->db, NULL, diag) : status;
 }
 
@@ -52,7 +51,7 @@ static enum status stop_giver(const struct deployment *deployment,
 
     owner.role = OWNER_RETIRED;
     if (giver->d == NULL)
-        status = owner_write(app->db, app->catalog, &owner, true, diag);
+        status = owner_write(app->db, &owner, true, diag);
     return status == STATUS_OK
                ? deployment_fence(deployment, &giver->name, true, diag)
                : status;
@@ -84,9 +83,8 @@ static enum status hand_over(const struct deployment *deployment,
         if (m->list[i].to == p && !m->list[i].doubtful)
             status = stop_giver(deployment, m->list[i].from, diag);
     if (status == STATUS_OK && held)
-        status = registry_set_state(app->db, app->catalog, &p->row,
-                                    CONSUMER_RUNNING, HALT_NONE,
-                                    clock_now(&app->clock), diag);
+        status = registry_set_state(app->db, &p->row, CONSUMER_RUNNING,
+                                    HALT_NONE, clock_now(&app->clock), diag);
     return status == STATUS_OK
                ? deployment_fence(deployment, &p->name, true, diag)
                : status;

@@ -28,7 +28,7 @@ static enum status read_reader(struct claims *all, struct consumer_name name,
         .ranges = {&all->state, &r->row, d->source, .arena = &all->arena}};
     status = db_flush(app->db, NULL, diag);
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &r->row, diag);
+        status = registry_read(app->db, &name, &r->row, diag);
     if (status != STATUS_OK || !r->row.exists)
         return status;
     status = missed_ranges_read(&r->ranges, false, diag);
@@ -262,16 +262,14 @@ static enum status begin_now(struct reader *to, const struct progress *giver,
     const int64_t passed = checkpoints_highest(&giver->checkpoints);
     const int64_t now = giver->mark.mark > passed ? giver->mark.mark : passed;
     enum status status = registry_subscribe(
-        app->db, app->catalog, &to->name, to->ranges.source,
-        app->settings->partitions, &app->ids, clock_now(&app->clock), &to->row,
-        diag);
+        app->db, &to->name, to->ranges.source, app->settings->partitions,
+        &app->ids, clock_now(&app->clock), &to->row, diag);
 
     if (status == STATUS_OK)
-        status = db_execute(
-            app->db, catalog_sql(app->catalog, SQL_CHECKPOINT_BEGIN),
-            (struct db_value[]){db_string(to->row.id),
-                                db_string(to->ranges.source), db_integer(now)},
-            3, NULL, diag);
+        status = db_execute(app->db,
+                            SQL(CHECKPOINT_BEGIN, db_string(to->row.id),
+                                db_string(to->ranges.source), db_integer(now)),
+                            NULL, diag);
     return status == STATUS_OK ? progress_read(&to->progress, to->row.id,
                                                to->ranges.arena, diag)
                                : status;

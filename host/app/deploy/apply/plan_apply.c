@@ -81,7 +81,7 @@ static enum status note_code(struct application *app,
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     /* 0.5.0 halts for an earlier hash of the key, and would do so again after
      * a rollback. Otherwise the hash stays, for the release that stored it. */
     if (status == STATUS_OK && row.state == CONSUMER_HALTED &&
@@ -89,15 +89,10 @@ static enum status note_code(struct application *app,
         registry_verdict(&row, &d->fingerprint) != FINGERPRINT_CHANGED &&
         fingerprint_renew_key(registry_fingerprint(&row), &d->fingerprint,
                               renewed))
-        status = registry_fingerprint_set(app->db, app->catalog, &row, renewed,
-                                          diag);
+        status = registry_fingerprint_set(app->db, &row, renewed, diag);
     if (status == STATUS_OK)
-        status = code_note_deploy(app->db, app->catalog, &row, &d->fingerprint,
-                                  diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+        status = code_note_deploy(app->db, &row, &d->fingerprint, diag);
+    return db_end(app->db, status, diag);
 }
 
 static enum status note_projections(const struct plan *plan, struct diag *diag)

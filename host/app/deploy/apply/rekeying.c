@@ -19,14 +19,12 @@ static enum status lock_owner(struct application *app,
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = owner_read(app->db, app->catalog, name, owner, diag);
+        status = owner_read(app->db, name, owner, diag);
     if (status != STATUS_OK || owner->consumer_id[0] == '\0')
         return status;
-    status = checkpoint_lock_all(app->db, app->catalog, owner->consumer_id,
-                                 diag);
-    return status == STATUS_OK
-               ? owner_read(app->db, app->catalog, name, owner, diag)
-               : status;
+    status = checkpoint_lock_all(app->db, owner->consumer_id, diag);
+    return status == STATUS_OK ? owner_read(app->db, name, owner, diag)
+                               : status;
 }
 
 static enum status try_hold(const struct deployment *deployment,
@@ -51,14 +49,11 @@ static enum status try_hold(const struct deployment *deployment,
     if (status == STATUS_OK) {
         hold->held = hold->before;
         hold->held.role = OWNER_HELD;
-        status = owner_write(app->db, app->catalog, &hold->held, true, diag);
+        status = owner_write(app->db, &hold->held, true, diag);
     }
     if (status == STATUS_OK)
         status = deployment_fence(deployment, &name, true, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+    return db_end(app->db, status, diag);
 }
 
 /* Makes the consumer's hosts write all its checkpoints for a while. */
@@ -72,10 +67,7 @@ static enum status ask_to_level(const struct deployment *deployment,
 
     if (status == STATUS_OK)
         status = deployment_fence(deployment, &name, true, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+    return db_end(app->db, status, diag);
 }
 
 enum status rekeying_hold(const struct deployment *deployment,
@@ -109,8 +101,7 @@ void rekeying_release(struct application *app, const struct rekeying *hold)
     if (hold->held.role == OWNER_HELD &&
         lock_owner(app, &name, &owner, &ignored) == STATUS_OK &&
         owner_equal(&owner, &hold->held) &&
-        owner_write(app->db, app->catalog, &hold->before, true, &ignored) ==
-            STATUS_OK)
+        owner_write(app->db, &hold->before, true, &ignored) == STATUS_OK)
         (void)!db_commit(app->db, NULL, &ignored);
     db_rollback(app->db);
 }

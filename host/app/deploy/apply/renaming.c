@@ -4,6 +4,7 @@
 #include "app/optional_tables.h"
 #include "engine/rows/checkpoint.h"
 #include "engine/rows/former.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 static enum status run(const struct consumer_rename *r,
@@ -12,15 +13,16 @@ static enum status run(const struct consumer_rename *r,
 {
     struct application *app = r->plan->app;
     const struct db_value params[] = {db_string(first), db_string(second)};
-    const struct catalog *catalog = statement == SQL_RENAME_SAGA_INSTANCES
-                                        ? catalog_variant(app->catalog,
-                                                          text_of(r->d->name))
-                                        : app->catalog;
+    const struct db_sql *sql = statement == SQL_RENAME_SAGA_INSTANCES
+                                   ? saga_table_sql(app->db,
+                                                    text_of(r->d->name),
+                                                    statement)
+                                   : db_sql_of(app->db, statement);
     const bool single = statement == SQL_OWNER_DELETE ||
                         statement == SQL_UNSUBSCRIBE_CONSUMER;
 
-    return db_execute(app->db, catalog_sql(catalog, statement), params,
-                      single ? 1 : 2, NULL, diag);
+    return db_execute(app->db, DB_BIND_N(sql, params, single ? 1 : 2), NULL,
+                      diag);
 }
 
 /* The entries that describe the former name let the claim check its key. */
@@ -73,8 +75,8 @@ static enum status move(struct consumer_rename *r, bool has_associations,
             status = run(r, steps[i].statement, steps[i].first, steps[i].second,
                          diag);
     if (status == STATUS_OK)
-        status = former_write(app->db, app->catalog,
-                              former_name_of(&former, &r->arena), to, diag);
+        status = former_write(app->db, former_name_of(&former, &r->arena), to,
+                              diag);
     return status == STATUS_OK ? move_manifest(r, diag) : status;
 }
 
@@ -84,9 +86,9 @@ static enum status hold(struct consumer_rename *r, struct diag *diag)
     const struct consumer_name name = {declaration_consumer_type(r->d),
                                        r->d->name};
     const int64_t now = clock_now(&app->clock);
-    enum status status = registry_subscribe(
-        app->db, app->catalog, &name, r->d->source, app->settings->partitions,
-        &app->ids, now, &r->own, diag);
+    enum status status = registry_subscribe(app->db, &name, r->d->source,
+                                            app->settings->partitions,
+                                            &app->ids, now, &r->own, diag);
     const char *version = manifest_get(&r->plan->previous, name.name,
                                        MANIFEST_VERSION);
 
@@ -97,9 +99,8 @@ static enum status hold(struct consumer_rename *r, struct diag *diag)
             &r->plan->state, &r->plan->previous,
             &(struct state_row){name.name, MANIFEST_FACTS, "[]"}, diag);
     return status == STATUS_OK
-               ? registry_set_state(app->db, app->catalog, &r->own,
-                                    CONSUMER_HALTED, HALT_DECLARATION_CHANGED,
-                                    now, diag)
+               ? registry_set_state(app->db, &r->own, CONSUMER_HALTED,
+                                    HALT_DECLARATION_CHANGED, now, diag)
                : status;
 }
 
@@ -114,7 +115,7 @@ static enum status change(struct consumer_rename *r, bool has_associations,
     enum status status = consumer_rename_find(r, diag);
 
     if (status == STATUS_OK && r->former != NULL) {
-        status = checkpoint_lock_all(app->db, app->catalog, r->row.id, diag);
+        status = checkpoint_lock_all(app->db, r->row.id, diag);
         /* Another host may have renamed it meanwhile. */
         if (status == STATUS_OK)
             status = consumer_rename_find(r, diag);
@@ -127,8 +128,8 @@ static enum status change(struct consumer_rename *r, bool has_associations,
                         "%s '%s' was renamed to '%s' after the plan was made",
                         name.type, name.name, current);
     if (status == STATUS_OK && r->successor != NULL)
-        status = former_write(app->db, app->catalog,
-                              former_name_of(&name, &r->arena), NULL, diag);
+        status = former_write(app->db, former_name_of(&name, &r->arena), NULL,
+                              diag);
     if (status != STATUS_OK || r->former != NULL)
         return status == STATUS_OK ? move(r, has_associations, diag) : status;
     if (!r->own.exists && plan->occasion == PLAN_START &&
@@ -157,9 +158,7 @@ enum status renaming_apply(const struct plan *plan, struct diag *diag)
         status = db_begin(app->db, diag);
         if (status == STATUS_OK)
             status = change(&r, has_associations, diag);
-        if (status == STATUS_OK)
-            status = db_commit(app->db, NULL, diag);
-        db_rollback(app->db);
+        status = db_end(app->db, status, diag);
         if (status == STATUS_OK && r.former != NULL)
             log_write(
                 &app->log, LOG_INFO, &(struct log_about){.consumer = d->name},
@@ -180,9 +179,7 @@ enum status renaming_restore(struct application *app,
 
     if (status == STATUS_OK)
         status = change(&r, has_associations, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
+    status = db_end(app->db, status, diag);
     arena_free(&r.arena);
     return status;
 }

@@ -75,7 +75,7 @@ static enum status will_continue(struct survey *survey, const struct subject *s,
     *continues = !declaration_is_projection(d);
     if (*continues || d->rebuild_on_change || d->side_by_side)
         return STATUS_OK;
-    status = registry_read(app->db, app->catalog, &s->name, &row, diag);
+    status = registry_read(app->db, &s->name, &row, diag);
     if (status == STATUS_OK)
         status = type_change_find_conflict(change, &row, &survey->scan, &before,
                                            &conflict, diag);
@@ -115,11 +115,11 @@ static enum status store(struct survey *survey, const struct subject *s,
     db_rollback(app->db);
     status = db_begin(app->db, diag);
     if (status == STATUS_OK)
-        status = checkpoint_lock_all(app->db, app->catalog,
-                                     s->former.owner.consumer_id, diag);
+        status = checkpoint_lock_all(app->db, s->former.owner.consumer_id,
+                                     diag);
     /* A starting host has no row yet. */
     if (status == STATUS_OK)
-        status = instance_write(app->db, app->catalog, survey->instance,
+        status = instance_write(app->db, survey->instance,
                                 app->settings->lease_duration_us, diag);
     if (status == STATUS_OK)
         status = reservation_write(&survey->known.state, &s->former.owner,
@@ -162,9 +162,8 @@ static enum status check(struct survey *survey, const struct subject *s,
         status = runners_are_working(app, s->change.declaration, &works, diag);
     if (status != STATUS_OK || !works)
         return status;
-    status = db_query_int64(app->db,
-                            catalog_sql(app->catalog, SQL_OWNERSHIP_HOLDERS),
-                            params, 2, &holders, &found, diag);
+    status = db_query_int64(app->db, DB_BIND_ALL(SQL_OWNERSHIP_HOLDERS, params),
+                            &holders, &found, diag);
     if (status == STATUS_OK)
         status = key_change_check_level(&s->change, diag);
     survey->obeyed &= holders <= 1 && status != STATUS_REFUSED;

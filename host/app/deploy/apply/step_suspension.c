@@ -42,8 +42,8 @@ enum status step_suspension_apply(struct claims *all, const struct claim *claim,
         /* The timeout of a retriable step only resends its command. */
         else if (step != NULL && !step->retriable &&
                  strcmp(e->value, SAGA_DECLARED_SUSPENDED) == 0)
-            status = saga_flow_stop_timeouts(app->db, app->catalog, d->name,
-                                             step->name, REASON, diag);
+            status = saga_flow_stop_timeouts(app->db, d->name, step->name,
+                                             REASON, diag);
     }
     return status;
 }

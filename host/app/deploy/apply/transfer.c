@@ -295,18 +295,18 @@ static enum status copy_rows(struct transfer *x, struct diag *diag)
     struct undelivered_recorded *rows;
     size_t count;
     bool added;
-    enum status status = undelivered_recorded(
-        app->db, app->catalog, x->consumer_id, x->source, 0, INT64_MAX,
-        &x->arena, &rows, &count, diag);
+    enum status status = undelivered_recorded(app->db, x->consumer_id,
+                                              x->source, 0, INT64_MAX,
+                                              &x->arena, &rows, &count, diag);
 
     /* Another giver may have handed the same event over. */
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         (void)map_put(&x->settled, key_of(&rows[i].position), 1, &added);
     if (status != STATUS_OK || !gives_rows(x->taker, x->handover))
         return status;
-    status = undelivered_recorded(app->db, app->catalog,
-                                  x->handover->move->from->row.id, x->source, 0,
-                                  INT64_MAX, &x->arena, &rows, &count, diag);
+    status = undelivered_recorded(app->db, x->handover->move->from->row.id,
+                                  x->source, 0, INT64_MAX, &x->arena, &rows,
+                                  &count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (map_get(&x->settled, key_of(&rows[i].position)) == MAP_ABSENT)
             status = copy_row(x, &rows[i], diag);
@@ -435,9 +435,9 @@ enum status transfer_events(struct script *script, const struct taker *t,
         .source = h->from.d->source,
         .to = {app->settings->partitions, t->targets[h->source]}};
     /* An earlier transfer may have left skips in the giver's lag. */
-    enum status status = skips_read(
-        app->db, app->catalog, h->move->from->row.id, x.source,
-        checkpoints_lowest(&h->from.checkpoints), INT64_MAX, &x.skipped, diag);
+    enum status status = skips_read(app->db, h->move->from->row.id, x.source,
+                                    checkpoints_lowest(&h->from.checkpoints),
+                                    INT64_MAX, &x.skipped, diag);
 
     if (status == STATUS_OK && (t->transfers || x.skipped.entries.count > 0)) {
         status = copy_rows(&x, diag);
@@ -467,8 +467,8 @@ static enum status delete_rows(const struct taker *t, const struct handover *h,
     struct undelivered_recorded *rows;
     size_t count;
     enum status status = undelivered_recorded(
-        app->db, app->catalog, h->move->from->row.id, h->from.d->source, 0,
-        INT64_MAX, t->moves->arena, &rows, &count, diag);
+        app->db, h->move->from->row.id, h->from.d->source, 0, INT64_MAX,
+        t->moves->arena, &rows, &count, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const struct text id = text_of(rows[i].id);
@@ -477,7 +477,7 @@ static enum status delete_rows(const struct taker *t, const struct handover *h,
         status = undelivered_message(app->db, &app->settings->names, id, &arena,
                                      &message, diag);
         if (status == STATUS_OK && message != NULL && is_moved(t, h, message))
-            status = undelivered_delete(app->db, app->catalog, &id, 1, diag);
+            status = undelivered_delete(app->db, &id, 1, diag);
         if (status == STATUS_OK)
             status = db_flush(app->db, NULL, diag);
         arena_reset(&arena);

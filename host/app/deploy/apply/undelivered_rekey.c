@@ -90,7 +90,7 @@ static enum status rekey_row(struct rekey *r, const struct declaration *d,
     }
     uuid_format(&uuid, id);
     status = undelivered_rekey(
-        app->db, app->catalog, row->id,
+        app->db, row->id,
         &(struct undelivered_moved){
             text_of(id), r->key,
             hash_partition(r->key, app->settings->partitions)},
@@ -107,8 +107,8 @@ static enum status rekey_source(struct rekey *r, const struct declaration *d,
     struct undelivered_recorded *rows;
     size_t count;
     enum status status = undelivered_recorded(
-        app->db, app->catalog, former->owner.consumer_id, d->source, 0,
-        INT64_MAX, &arena, &rows, &count, diag);
+        app->db, former->owner.consumer_id, d->source, 0, INT64_MAX, &arena,
+        &rows, &count, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const bool alone = (i == 0 ||
@@ -140,8 +140,7 @@ enum status undelivered_rekey_all(const struct key_change *change,
                      .keyed = former->known ? former->own_key : d->own_key,
                      .other_keys = true}};
     enum status status = delivery_name_read(
-        state->db, state->catalog, &r.delivery.name, former->owner.consumer_id,
-        &name, diag);
+        state->db, &r.delivery.name, former->owner.consumer_id, &name, diag);
 
     if (name.len > 0)
         r.delivery.name.name = name.data;

@@ -7,8 +7,8 @@
 
 static enum status read_mark(struct event_search *s, struct diag *diag)
 {
-    return topic_mark_read(&s->app->topics, s->app->db, s->app->catalog,
-                           s->topic, &s->mark, diag);
+    return topic_mark_read(&s->app->topics, s->app->db, s->topic, &s->mark,
+                           diag);
 }
 
 static enum status scan(struct event_search *s, int64_t after, int64_t upto,

@@ -121,8 +121,8 @@ static enum status scan(struct gap *gap, struct diag *diag)
                                 .byte_limit = env.batch_bytes};
     struct event_page page = {.count = 0};
     struct high_water_mark mark;
-    enum status status = topic_mark_read(&app->topics, app->db, app->catalog,
-                                         gap->source, &mark, diag);
+    enum status status = topic_mark_read(&app->topics, app->db, gap->source,
+                                         &mark, diag);
 
     /* A partition that has missed deleted messages must still detect the
      * loss. */
@@ -172,8 +172,8 @@ static enum status read_gap(struct gap *gap, bool locks, struct diag *diag)
     struct application *app = gap->change->app;
     struct checkpoint_lock lock;
     enum status status = (locks ? checkpoint_lock : checkpoint_read)(
-        app->db, app->catalog, gap->change->former->owner.consumer_id,
-        gap->source, &gap->checkpoints, &lock, diag);
+        app->db, gap->change->former->owner.consumer_id, gap->source,
+        &gap->checkpoints, &lock, diag);
 
     /* A new source has no checkpoints yet. */
     if (status != STATUS_OK)
@@ -404,8 +404,7 @@ enum status key_change_check_undoing(const struct key_change *change,
     if (d->kind != DECLARATION_SAGA || !d->applies_all ||
         change->former->owner.consumer_id[0] == '\0')
         return STATUS_OK;
-    status = compaction_hold_exists(app->db, app->catalog,
-                                    change->former->owner.consumer_id,
+    status = compaction_hold_exists(app->db, change->former->owner.consumer_id,
                                     &retracted, diag);
     if (retracted && !rekeys && (prior == NULL || prior->applies_all))
         return status;

@@ -118,10 +118,7 @@ static enum status store(const struct lost_types *lost, struct diag *diag)
         status = state_table_put(lost->state, KIND, item->aggregate->name,
                                  item->type, value, diag);
     }
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 enum status lost_types_record(struct application *app,
@@ -136,8 +133,7 @@ enum status lost_types_record(struct application *app,
 
     (void)script_aggregates(script, &count);
     if (count > 0)
-        status = state_table_open(&state, app->db, app->catalog,
-                                  &app->settings->names, diag);
+        status = state_table_open(&state, app->db, &app->settings->names, diag);
     if (status == STATUS_OK && state.writable)
         status = lost_types_find(&lost, diag);
     if (status == STATUS_OK && lost.count > 0)

@@ -366,9 +366,8 @@ enum status moves_find(struct moves *m, struct diag *diag)
     struct application *app = m->app;
     size_t count;
     const struct declaration *list = script_declarations(m->script, &count);
-    enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_STATUS_CONSUMERS), NULL, 0,
-        take_party, m, diag);
+    enum status status = db_rows_each(app->db, SQL(STATUS_CONSUMERS),
+                                      take_party, m, diag);
 
     if (status == STATUS_OK && m->nparties > 0)
         status = left_type_list(m->state, m->arena, &m->left, &m->nleft, diag);
@@ -378,8 +377,7 @@ enum status moves_find(struct moves *m, struct diag *diag)
         status = predecessor_read(m->state, m->manifest, &p->name, m->arena,
                                   &p->former, diag);
         if (status == STATUS_OK)
-            status = registry_read(app->db, app->catalog, &p->name, &p->row,
-                                   diag);
+            status = registry_read(app->db, &p->name, &p->row, diag);
     }
     for (size_t i = 0; i < count; i++)
         if (!declaration_is_projection(&list[i]))

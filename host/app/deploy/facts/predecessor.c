@@ -94,7 +94,7 @@ enum status predecessor_read(const struct state_table *state,
     enum status status;
 
     *p = (struct predecessor){.known = false};
-    status = owner_read(state->db, state->catalog, name, &p->owner, diag);
+    status = owner_read(state->db, name, &p->owner, diag);
     if (status != STATUS_OK || version == NULL ||
         !owner_matches(&p->owner, version))
         return status;

@@ -21,13 +21,13 @@ enum status progress_read(struct progress *s, const char *consumer_id,
         partitions,
         arena_alloc_zero(arena, (size_t)partitions * sizeof(int64_t))};
     if (*consumer_id != '\0')
-        status = checkpoint_read(app->db, app->catalog, consumer_id,
-                                 s->d->source, &s->checkpoints, &lock, diag);
+        status = checkpoint_read(app->db, consumer_id, s->d->source,
+                                 &s->checkpoints, &lock, diag);
     s->subscribed = status == STATUS_OK;
     if (status != STATUS_OK || !progress_can_search(s->d->source))
         return status == STATUS_REFUSED ? STATUS_OK : status;
-    status = topic_mark_read(&app->topics, app->db, app->catalog, s->d->source,
-                             &s->mark, diag);
+    status = topic_mark_read(&app->topics, app->db, s->d->source, &s->mark,
+                             diag);
     s->mark.mark = high_water_mark_readable(app->db, &s->mark);
     return status;
 }

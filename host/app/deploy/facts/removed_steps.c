@@ -18,7 +18,6 @@ struct saga_declared removed_steps_of(const struct application *app,
                                       bool suspends)
 {
     return (struct saga_declared){.db = app->db,
-                                  .catalog = app->catalog,
                                   .names = &app->settings->names,
                                   .declaration = d,
                                   .suspends = suspends};

@@ -20,11 +20,10 @@ enum status runners_add(struct application *app,
                         const struct consumer_name *name,
                         struct runners *runners, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(name->type),
-                                      db_string(name->name)};
-
-    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_CONSUMER_HOSTS),
-                        params, 2, take_runners, runners, diag);
+    return db_rows_each(
+        app->db,
+        SQL(CONSUMER_HOSTS, db_string(name->type), db_string(name->name)),
+        take_runners, runners, diag);
 }
 
 int64_t runners_silence(const struct application *app)
@@ -43,7 +42,7 @@ enum status runners_are_working(struct application *app,
     enum status status = runners_add(app, &name, &runners, diag);
 
     if (status == STATUS_OK && runners.any)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK && runners.any)
         status = db_now(app->db, &now, diag);
     *work = row.exists && row.state == CONSUMER_RUNNING &&

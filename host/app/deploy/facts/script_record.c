@@ -45,18 +45,17 @@ static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
 static enum status prune(struct application *app, const char *name,
                          struct diag *diag)
 {
-    const struct db_value which[] = {db_string(name), db_integer(KEPT - 1)};
     int64_t oldest = 0;
     enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_FORMER), which, 2,
+        app->db,
+        SQL(SCRIPT_VERSION_FORMER, db_string(name), db_integer(KEPT - 1)),
         take_time, &oldest, diag);
-    const struct db_value params[] = {db_string(name), db_timestamp(oldest)};
 
     if (status != STATUS_OK || oldest == 0)
         return status;
-    return db_queue(app->db,
-                    catalog_sql(app->catalog, SQL_SCRIPT_VERSION_PRUNE), params,
-                    2, DB_ANY_ROWS, -1, diag);
+    return db_write(
+        app->db,
+        SQL(SCRIPT_VERSION_PRUNE, db_string(name), db_timestamp(oldest)), diag);
 }
 
 static enum status insert(struct application *app, const struct uuid *host,
@@ -77,13 +76,12 @@ static enum status insert(struct application *app, const struct uuid *host,
     enum status status = STATUS_OK;
 
     if (record->live)
-        status = db_queue(app->db,
-                          catalog_sql(app->catalog, SQL_SCRIPT_VERSION_SEEN),
-                          prior, 2, DB_ANY_ROWS, -1, diag);
+        status = db_write(app->db, DB_BIND_ALL(SQL_SCRIPT_VERSION_SEEN, prior),
+                          diag);
     if (status == STATUS_OK)
         status = db_queue(app->db,
-                          catalog_sql(app->catalog, SQL_SCRIPT_VERSION_INSERT),
-                          params, 9, 1, -1, diag);
+                          DB_BIND_ALL(SQL_SCRIPT_VERSION_INSERT, params), 1, -1,
+                          diag);
     return status;
 }
 
@@ -106,10 +104,7 @@ enum status script_record_write(struct application *app,
         status = insert(app, host, name, now, record, diag);
     if (status == STATUS_OK)
         status = prune(app, name, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+    return db_end(app->db, status, diag);
 }
 
 enum status script_record_seen(struct application *app, const struct uuid *host,
@@ -128,14 +123,10 @@ enum status script_record_seen(struct application *app, const struct uuid *host,
         const struct db_value params[] = {
             db_uuid(*host), ended ? db_null() : db_timestamp(now)};
 
-        status = db_queue(app->db,
-                          catalog_sql(app->catalog, SQL_SCRIPT_VERSION_SEEN),
-                          params, 2, DB_ANY_ROWS, -1, diag);
+        status = db_write(app->db, DB_BIND_ALL(SQL_SCRIPT_VERSION_SEEN, params),
+                          diag);
     }
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
+    return db_end(app->db, status, diag);
 }
 
 enum status script_record_each_other(struct application *app,
@@ -149,9 +140,8 @@ enum status script_record_each_other(struct application *app,
     params[1] = db_timestamp(now - running_hosts_timeout(app));
     if (status != STATUS_OK)
         return status;
-    return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_SCRIPT_VERSION_OTHERS),
-                        params, 2, fn, arg, diag);
+    return db_rows_each(app->db, DB_BIND_ALL(SQL_SCRIPT_VERSION_OTHERS, params),
+                        fn, arg, diag);
 }
 
 static enum status take_other(void *alone, struct db_rows *row,

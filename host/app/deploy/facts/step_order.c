@@ -96,11 +96,11 @@ enum status step_order_check(const struct application *app,
         struct skipping s = {d->name, d->steps[moved.items[i].awaited].name,
                              d->steps[moved.items[i].moved].name};
 
-        status = db_rows_each(
-            app->db, catalog_sql(app->catalog, SQL_SAGA_STEPS_SKIPPING),
-            (struct db_value[]){db_string(s.saga), db_text_value(s.awaited),
-                                db_text_value(s.moved)},
-            3, refuse, &s, diag);
+        status = db_rows_each(app->db,
+                              SQL(SAGA_STEPS_SKIPPING, db_string(s.saga),
+                                  db_text_value(s.awaited),
+                                  db_text_value(s.moved)),
+                              refuse, &s, diag);
     }
     saga_moved_free(&moved);
     return status;

@@ -6,7 +6,7 @@
 enum status totals_check_sources(struct application *app, const char *id,
                                  const struct declaration *d, struct diag *diag)
 {
-    const struct operate_env env = {.db = app->db, .catalog = app->catalog};
+    const struct operate_env env = {.db = app->db};
     const bool rebuilds = declaration_is_projection(d);
     struct diag found;
     enum status status = STATUS_OK;
@@ -41,8 +41,7 @@ enum status totals_check(struct application *app, const struct declaration *d,
     enum status status = fingerprint_check_accept(change, d->name, diag);
 
     if (status == STATUS_OK)
-        status = state_table_open(&state, app->db, app->catalog,
-                                  &app->settings->names, diag);
+        status = state_table_open(&state, app->db, &app->settings->names, diag);
     if (status == STATUS_OK)
         status = dropped_source_find(&state, row, d->sources, &dropped, diag);
     if (dropped != NULL)

@@ -78,8 +78,7 @@ static enum status find_passed(const struct progress *s, struct type_scan *scan,
 {
     struct application *app = s->app;
     const struct event_filter filter = progress_filter(s, types, count);
-    struct archived_streams archived = {
-        .db = app->db, .catalog = app->catalog, .arena = scan->arena};
+    struct archived_streams archived = {.db = app->db, .arena = scan->arena};
     const int64_t highest = checkpoints_highest(&s->checkpoints);
     enum status status = archived_streams_read(&archived, diag);
 

@@ -74,9 +74,8 @@ enum status closing_admits_older(struct application *app, bool *admits,
 {
     int64_t version = 0;
     bool found;
-    enum status status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_SCHEMA_VERSION_READ), NULL, 0,
-        &version, &found, diag);
+    enum status status = db_query_int64(app->db, SQL(SCHEMA_VERSION_READ),
+                                        &version, &found, diag);
 
     *admits = status == STATUS_OK && version < SCHEMA_VERSION_CLOSING;
     return status;

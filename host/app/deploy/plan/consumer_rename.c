@@ -7,21 +7,19 @@ enum status consumer_rename_find(struct consumer_rename *r, struct diag *diag)
 {
     struct application *app = r->plan->app;
     struct consumer_name name = {declaration_consumer_type(r->d), r->d->name};
-    enum status status = registry_read(app->db, app->catalog, &name, &r->own,
-                                       diag);
+    enum status status = registry_read(app->db, &name, &r->own, diag);
     bool started;
 
     r->former = r->successor = r->missed = NULL;
     started = r->own.exists && !moves_is_held(&r->own);
     if (status == STATUS_OK && !started)
-        status = former_read(app->db, app->catalog,
-                             former_name_of(&name, &r->arena), &r->arena,
-                             &r->successor, diag);
+        status = former_read(app->db, former_name_of(&name, &r->arena),
+                             &r->arena, &r->successor, diag);
     for (size_t i = 0;
          status == STATUS_OK && r->former == NULL && i < r->d->nrenamed_from;
          i++) {
         name.name = r->d->renamed_from[i].data;
-        status = registry_read(app->db, app->catalog, &name, &r->row, diag);
+        status = registry_read(app->db, &name, &r->row, diag);
         if (r->row.exists)
             *(started ? &r->missed : &r->former) = name.name;
     }
@@ -32,9 +30,8 @@ enum status consumer_rename_find(struct consumer_rename *r, struct diag *diag)
         const char *successor = NULL;
 
         name.name = r->d->renamed_from[i].data;
-        status = former_read(app->db, app->catalog,
-                             former_name_of(&name, &r->arena), &r->arena,
-                             &successor, diag);
+        status = former_read(app->db, former_name_of(&name, &r->arena),
+                             &r->arena, &successor, diag);
         if (successor != NULL && strcmp(successor, r->d->name) == 0)
             r->missed = NULL;
     }
@@ -55,10 +52,9 @@ enum status consumer_rename_successor(struct application *app,
 
     /* A rename removes the record of its new name, so there is no cycle. */
     while (status == STATUS_OK && name.name != NULL && !row.exists) {
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
         if (status == STATUS_OK && !row.exists)
-            status = former_read(app->db, app->catalog,
-                                 former_name_of(&name, arena), arena,
+            status = former_read(app->db, former_name_of(&name, arena), arena,
                                  &name.name, diag);
     }
     *successor = status == STATUS_OK ? name.name : NULL;

@@ -43,9 +43,9 @@ static enum status find_undelivered(const struct handover *h, bool *found,
     struct arena list = ARENA_EMPTY, arena = ARENA_EMPTY;
     struct undelivered_recorded *rows;
     size_t count;
-    enum status status = undelivered_recorded(
-        app->db, app->catalog, h->move->from->row.id, h->from.d->source, 0,
-        INT64_MAX, &list, &rows, &count, diag);
+    enum status status = undelivered_recorded(app->db, h->move->from->row.id,
+                                              h->from.d->source, 0, INT64_MAX,
+                                              &list, &rows, &count, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count && !*found; i++) {
         const struct message *message = NULL;

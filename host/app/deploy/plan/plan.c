@@ -246,7 +246,7 @@ static enum status read_previous(struct plan *plan, struct diag *diag)
     struct application *app = plan->app;
     size_t count;
     const struct declaration *list = script_declarations(plan->script, &count);
-    enum status status = state_table_open(&plan->state, app->db, app->catalog,
+    enum status status = state_table_open(&plan->state, app->db,
                                           &app->settings->names, diag);
 
     if (status == STATUS_OK)

@@ -60,8 +60,11 @@ static enum status read_rows(struct search *s, const struct db_sql *sql,
     enum status status = db_begin_read(db, diag);
 
     if (status == STATUS_OK)
-        status = db_rows_each(db, sql, (struct db_value[]){db_string(param)},
-                              param != NULL, fn, s, diag);
+        status = db_rows_each(db,
+                              DB_BIND_N(sql,
+                                        (struct db_value[]){db_string(param)},
+                                        param != NULL),
+                              fn, s, diag);
     db_rollback(db);
     /* The table may be forbidden, or not be Moontide's. */
     return status == STATUS_PERMANENT ? STATUS_OK : status;
@@ -92,7 +95,7 @@ enum status plan_prefixes(struct plan *plan, struct diag *diag)
      * applications has a prefix. */
     if (plan->app->settings->names.prefix[0] == '\0')
         return STATUS_OK;
-    status = read_rows(&s, catalog_sql(plan->app->catalog, SQL_ERASURE_TABLES),
+    status = read_rows(&s, db_sql_of(plan->app->db, SQL_ERASURE_TABLES),
                        "declaration_fingerprint", take_table, diag);
     for (; status == STATUS_OK && s.at < s.count; s.at++)
         status = compare(&s, diag);

@@ -101,8 +101,7 @@ static enum status report_active(const struct comparison *c, struct diag *diag)
     struct saga_instances instances;
     enum status status;
 
-    saga_instances_init(&instances, c->running->name, &app->settings->names,
-                        app->catalog);
+    saga_instances_init(&instances, c->running->name, &app->settings->names);
     status = saga_instances_load(&instances, app->db, c->lost, c->nlost,
                                  &c->plan->arena, diag);
     for (size_t i = 0; status == STATUS_OK && i < c->nlost; i++) {

@@ -81,9 +81,8 @@ static enum status count_awaiting(const struct saga_names *s, struct text step,
     const bool confirms = formats_get(&back, type) != NULL;
     struct saga_need *needs;
     size_t count;
-    enum status status = saga_declared_needs(plan->app->db, plan->app->catalog,
-                                             &without_steps, &plan->arena,
-                                             &needs, &count, diag);
+    enum status status = saga_declared_needs(
+        plan->app->db, &without_steps, &plan->arena, &needs, &count, diag);
 
     for (size_t i = 0; i < count; i++)
         if (text_equal(needs[i].step, step) &&
@@ -149,11 +148,11 @@ static enum status count_deadlines(const struct saga_names *s,
         buffer_append_char(&pattern, handler.data[i]);
     }
     buffer_append_string(&pattern, "#________-____-____-____-____________");
-    status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_DEADLINE_NAMED),
-        (struct db_value[]){db_string(s->stored->name), db_text_value(handler),
-                            db_string(pattern.data)},
-        3, count, &found, diag);
+    status = db_query_int64(app->db,
+                            SQL(DEADLINE_NAMED, db_string(s->stored->name),
+                                db_text_value(handler),
+                                db_string(pattern.data)),
+                            count, &found, diag);
     buffer_free(&pattern);
     return status;
 }
@@ -199,10 +198,9 @@ static enum status check_deadlines(const struct saga_names *s,
     enum status status = check_suspended(s, is_rollback, diag);
 
     for (size_t i = 0; status == STATUS_OK && !is_rollback && i < count; i++)
-        status = plan_take(s->plan, CHANGE_DEADLINE, s->name,
-                           saga_declared_deadline(app->db, app->catalog,
-                                                  s->stored, names[i], diag),
-                           diag);
+        status = plan_take(
+            s->plan, CHANGE_DEADLINE, s->name,
+            saga_declared_deadline(app->db, s->stored, names[i], diag), diag);
     return status;
 }
 
@@ -214,10 +212,9 @@ static enum status check_associations(const struct saga_names *s,
 
     if (!s->plan->has_associations || s->plan->for_status)
         return STATUS_OK;
-    return plan_take(
-        s->plan, CHANGE_ASSOCIATION, s->name,
-        saga_association_store_check(app->db, app->catalog, s->stored, diag),
-        diag);
+    return plan_take(s->plan, CHANGE_ASSOCIATION, s->name,
+                     saga_association_store_check(app->db, s->stored, diag),
+                     diag);
 }
 
 struct old_states {
@@ -239,26 +236,25 @@ static enum status count_unreadable(struct application *app,
                                     const struct declaration *d, bool revised,
                                     struct old_states *old, struct diag *diag)
 {
-    const struct catalog *catalog = catalog_variant(app->catalog,
-                                                    text_of(d->name));
+    const struct text type = text_of(d->name);
     bool found;
 
     if (revised)
         return db_rows_each(
-            app->db, catalog_sql(catalog, SQL_SAGA_REVISIONS_OUTSIDE),
-            (struct db_value[]){db_string(d->name), db_integer(d->state_oldest),
-                                db_integer(d->state_revision),
-                                db_integer(d->nsteps > 0)},
-            4, take_old, old, diag);
+            app->db,
+            DB_BIND(saga_table_sql(app->db, type, SQL_SAGA_REVISIONS_OUTSIDE),
+                    db_string(d->name), db_integer(d->state_oldest),
+                    db_integer(d->state_revision), db_integer(d->nsteps > 0)),
+            take_old, old, diag);
     if (d->state_oldest == 0)
         return STATUS_OK;
     return db_query_int64(
-        app->db, catalog_sql(catalog, SQL_SAGAS_COUNT),
-        (struct db_value[]){db_string(d->name), db_null(),
-                            d->nsteps > 0 ? db_null() : db_boolean(true),
-                            db_null(), db_null(), db_null(), db_null(),
-                            db_null(), db_null()},
-        9, &old->count, &found, diag);
+        app->db,
+        DB_BIND(saga_table_sql(app->db, type, SQL_SAGAS_COUNT),
+                db_string(d->name), db_null(),
+                d->nsteps > 0 ? db_null() : db_boolean(true), db_null(),
+                db_null(), db_null(), db_null(), db_null(), db_null()),
+        &old->count, &found, diag);
 }
 
 /* This reads all instances, which is too much for `status`. */
@@ -272,8 +268,7 @@ static enum status check_revisions(const struct saga_names *s,
     struct consumer_row row = {.exists = false};
     enum status status = s->plan->for_status
                              ? STATUS_OK
-                             : registry_read(app->db, app->catalog, &name, &row,
-                                             diag);
+                             : registry_read(app->db, &name, &row, diag);
 
     if (status == STATUS_OK && row.exists)
         status = count_unreadable(app, d, saga_table_is_revised(&row), &old,

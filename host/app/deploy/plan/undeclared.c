@@ -2,6 +2,7 @@
 
 #include "engine/rows/registry.h"
 #include "engine/rows/shadow.h"
+#include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
@@ -20,9 +21,9 @@ enum status undeclared_sagas(struct application *app, const char *type,
         return STATUS_OK;
     return db_query_int64(
         app->db,
-        catalog_sql(catalog_variant(app->catalog, text_of(name)),
-                    SQL_SAGAS_COUNT),
-        params, sizeof(params) / sizeof(*params), count, &found, diag);
+        DB_BIND_ALL(saga_table_sql(app->db, text_of(name), SQL_SAGAS_COUNT),
+                    params),
+        count, &found, diag);
 }
 
 void undeclared_remedy(const char *type, const char *name, int64_t sagas,
@@ -92,9 +93,8 @@ enum status undeclared_inspect(struct plan *plan, struct diag *diag)
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
-        status = db_rows_each(app->db,
-                              catalog_sql(app->catalog, SQL_STATUS_CONSUMERS),
-                              NULL, 0, take_consumer, &list, diag);
+        status = db_rows_each(app->db, SQL(STATUS_CONSUMERS), take_consumer,
+                              &list, diag);
     /* After a refused rename, the remedy would delete a consumer that is in
      * use. */
     if (plan_has(plan, CHANGE_NO_RENAME, NULL))

@@ -227,7 +227,7 @@ static enum status is_small(const struct table *t, struct db *db, bool *small,
     buffer_append_string(&text, "SELECT count(*) FROM ");
     db_print_name(db, t->shape.name, &text);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
-    status = db_query_int64(db, &sql, NULL, 0, &count, &found, diag);
+    status = db_query_int64(db, DB_BIND(&sql), &count, &found, diag);
     buffer_free(&text);
     *small = count <= op_integer(t->of->call, "rows");
     if (!*small)

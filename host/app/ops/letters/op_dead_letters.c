@@ -224,8 +224,7 @@ static enum status read_letters(struct op_call *call, struct op_page *page,
                           &call->arena, &letters, diag);
     if (status == STATUS_OK && page->details && letters.count > 0 &&
         optional_tables_can_read(call->context.app, TABLE_FAILURE_TRACES))
-        status = failure_trace_read(call->env.db, call->env.catalog, &letters,
-                                    &call->arena, diag);
+        status = failure_trace_read(call->env.db, &letters, &call->arena, diag);
     op_page_fill(page, letters.items, letters.count, letters.more,
                  letters.total);
     return status;

@@ -152,7 +152,7 @@ static enum status filter_by_association(struct op_call *call,
     if (!optional_tables_can_read(call->context.app, TABLE_SAGA_ASSOCIATIONS))
         return STATUS_OK;
     return saga_association_store_find(
-        call->env.db, call->env.catalog, filter->type,
+        call->env.db, filter->type,
         (struct text){given, (size_t)(equals - given)}, text_of(equals + 1),
         &call->arena, &filter->saga_id, diag);
 }
@@ -183,8 +183,8 @@ static enum status read_sagas(struct op_call *call, struct op_page *page,
     filter.after_type = page->after[0];
     filter.after_id = page->after[1];
     if (status == STATUS_OK)
-        status = saga_list_read(call->env.db, call->env.catalog, &filter,
-                                page->limit, &call->arena, &list, diag);
+        status = saga_list_read(call->env.db, &filter, page->limit,
+                                &call->arena, &list, diag);
     op_page_fill(page, list.items, list.count, list.more, list.total);
     return status;
 }
@@ -232,7 +232,7 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     enum status status;
 
     call->details = true;
-    saga_instances_init(&instances, filter.type, env->names, env->catalog);
+    saga_instances_init(&instances, filter.type, env->names);
     status = saga_instances_load(&instances, env->db, &saga, 1, &call->arena,
                                  diag);
     call->missing = status == STATUS_OK && !saga.stored;
@@ -251,13 +251,13 @@ static enum status run_show(struct op_call *call, struct diag *diag)
                                         &shown->steps, diag);
     if (status == STATUS_OK)
         status = saga_list_read(
-            env->db, env->catalog,
+            env->db,
             &(struct saga_filter){.type = filter.type,
                                   .saga_id = filter.saga_id},
             1, &call->arena, &list, diag);
     if (status == STATUS_OK &&
         optional_tables_can_read(call->context.app, TABLE_SAGA_ASSOCIATIONS))
-        status = saga_association_store_list(env->db, env->catalog, &saga.id,
+        status = saga_association_store_list(env->db, &saga.id,
                                              ASSOCIATIONS_SHOWN, &call->arena,
                                              &shown->associations, diag);
     if (status == STATUS_OK &&

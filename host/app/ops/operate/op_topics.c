@@ -75,8 +75,7 @@ static enum status run_list(struct op_call *call, struct diag *diag)
 {
     struct listing listing = {call, op_data(call, sizeof(*listing.list))};
 
-    return read_model_off_list(call->env.db, call->env.catalog, take_row,
-                               &listing, diag);
+    return read_model_off_list(call->env.db, take_row, &listing, diag);
 }
 
 struct search {
@@ -142,8 +141,7 @@ static enum status check_name(const struct op_call *call, const char *name,
     enum status status = STATUS_OK;
 
     if (!declared)
-        status = read_model_off_list(call->env.db, call->env.catalog,
-                                     take_match, &search, diag);
+        status = read_model_off_list(call->env.db, take_match, &search, diag);
     if (status != STATUS_OK || declared || search.found)
         return status;
     near = text_nearest(name, call->env.declared);
@@ -161,8 +159,8 @@ static enum status switch_off(const struct operate_env *env, const char *name,
     enum status status;
 
     do {
-        status = read_model_switch_off(env->db, env->catalog, name,
-                                       clock_now(env->clock), switched, diag);
+        status = read_model_switch_off(env->db, name, clock_now(env->clock),
+                                       switched, diag);
     } while (status == STATUS_CONFLICT && clock_monotonic() < end);
     return status;
 }
@@ -184,8 +182,7 @@ static enum status empty(const struct op_call *call, const char *name,
             status = diag_set(diag, STATUS_STOPPED, "stopped by a signal");
             break;
         }
-        status = read_model_off_empty(env->db, env->catalog, name, &some, &left,
-                                      diag);
+        status = read_model_off_empty(env->db, name, &some, &left, diag);
         if (status == STATUS_CONFLICT && began < end) {
             left = true;
             continue;

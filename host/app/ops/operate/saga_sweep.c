@@ -57,7 +57,7 @@ static enum status still_matches(const struct sweep *sweep,
     struct saga_list list;
     enum status status;
 
-    saga_instances_init(&instances, saga->type.data, env->names, env->catalog);
+    saga_instances_init(&instances, saga->type.data, env->names);
     status = saga_instances_load(&instances, env->db, &now, 1, arena, diag);
     *matches = status == STATUS_OK && now.stored &&
                uuid_equal(&now.id, &saga->instance.id);
@@ -65,8 +65,7 @@ static enum status still_matches(const struct sweep *sweep,
         return status;
     filter.type = saga->type.data;
     filter.saga_id = saga->instance.saga_id.data;
-    status = saga_list_read(env->db, env->catalog, &filter, 1, arena, &list,
-                            diag);
+    status = saga_list_read(env->db, &filter, 1, arena, &list, diag);
     *matches = list.count > 0;
     return status;
 }
@@ -112,9 +111,8 @@ static enum status visit_page(struct sweep *sweep, bool *more,
     struct op_call *call = sweep->call;
     struct arena page = ARENA_EMPTY;
     struct saga_list list;
-    enum status status = saga_list_read(call->env.db, call->env.catalog,
-                                        &sweep->filter, PAGE_ROWS, &page, &list,
-                                        diag);
+    enum status status = saga_list_read(call->env.db, &sweep->filter, PAGE_ROWS,
+                                        &page, &list, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < list.count; i++) {
         struct arena arena = ARENA_EMPTY;

@@ -67,8 +67,7 @@ static enum status skip_to_end(struct application *app, const char *topic,
     enum status status = STATUS_OK;
 
     if (topic_table_source(topic) == NULL)
-        status = high_water_mark_read(app->db, app->catalog, topic, &mark,
-                                      diag);
+        status = high_water_mark_read(app->db, topic, &mark, diag);
     if (mark.end < *upto) {
         *upto = mark.end;
         *width = 1;
@@ -125,7 +124,7 @@ static enum status may_be_deleted(struct application *app, const char *topic,
                                   struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct archived_streams archived = {app->db, app->catalog, .arena = &arena};
+    struct archived_streams archived = {app->db, .arena = &arena};
     struct high_water_mark mark;
     enum status status = STATUS_OK;
 
@@ -134,8 +133,7 @@ static enum status may_be_deleted(struct application *app, const char *topic,
         status = archived_streams_read(&archived, diag);
         *may = position <= archived.through;
     } else if (strcmp(topic, TOPIC_EVENT_CAPTURE) == 0) {
-        status = topic_mark_read(&app->topics, app->db, app->catalog, topic,
-                                 &mark, diag);
+        status = topic_mark_read(&app->topics, app->db, topic, &mark, diag);
         *may = status == STATUS_OK && position <= mark.start;
     }
     arena_free(&arena);
@@ -166,8 +164,7 @@ enum status event_cursor_check(struct application *app, const char *topic,
     if (found.position == 0)
         status = may_be_deleted(app, topic, anchor, &same, diag);
     if (status == STATUS_OK && same)
-        status = topic_mark_poll(&app->topics, app->db, app->catalog, topic,
-                                 &end, diag);
+        status = topic_mark_poll(&app->topics, app->db, topic, &end, diag);
     if (status != STATUS_OK || (same && position <= end))
         return status;
     diag_set(diag, STATUS_REFUSED,

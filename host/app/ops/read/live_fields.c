@@ -68,7 +68,7 @@ enum status live_fields_adapt(struct application *app,
 
     if (d->kind != DECLARATION_PROJECTION || (request->nwhere == 0 && !sorts))
         return STATUS_OK;
-    status = registry_read(app->db, app->catalog, &name, &row, diag);
+    status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK &&
         fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
             .part[FINGERPRINT_SHAPE])

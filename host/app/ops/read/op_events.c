@@ -154,8 +154,8 @@ static enum status check_topic(struct application *app, const char *topic,
     if (topic_table_source(topic) != NULL)
         return table_sources_require(app, topic, diag);
     if (projection != NULL)
-        status = read_model_switch_read(app->db, app->catalog, projection,
-                                        &arena, &state, diag);
+        status = read_model_switch_read(app->db, projection, &arena, &state,
+                                        diag);
     arena_free(&arena);
     if (status != STATUS_OK || state.on)
         return status;
@@ -234,8 +234,8 @@ enum status op_events_recheck(const struct op_event_reader *reader,
 enum status op_events_refresh(struct op_event_reader *reader,
                               struct application *app, struct diag *diag)
 {
-    return topic_mark_poll(&app->topics, app->db, app->catalog, reader->topic,
-                           &reader->upto, diag);
+    return topic_mark_poll(&app->topics, app->db, reader->topic, &reader->upto,
+                           diag);
 }
 
 enum status op_events_next(struct op_event_reader *reader,
@@ -314,9 +314,8 @@ static enum status watch_archive(const struct op_event_reader *reader,
     *through = 0;
     status = db_begin_read(app->db, diag);
     return status == STATUS_OK
-               ? db_queue_query(
-                     app->db, catalog_sql(app->catalog, SQL_ARCHIVE_MARK), NULL,
-                     0, db_queue_query_int64, through, -1, diag)
+               ? db_queue_query(app->db, SQL(ARCHIVE_MARK),
+                                db_queue_query_int64, through, -1, diag)
                : status;
 }
 

@@ -105,7 +105,7 @@ static enum status run_prune(struct op_call *call, struct diag *diag)
     if (status == STATUS_OK && has)
         status = tagging_change(app, app->script, TAGS_PRUNE, &changed, diag);
     for (bool more = has; status == STATUS_OK && more; more = *swept != '\0')
-        status = event_tags_sweep(app->store, app->db, swept, diag);
+        status = event_tags_sweep(app->db, swept, diag);
     return status == STATUS_OK ? answer(call, changed, diag) : status;
 }
 
@@ -164,10 +164,7 @@ static enum status complete_once(void *arg, struct diag *diag)
     if (status == STATUS_OK)
         status = tag_index_complete(c->index, c->reader->tags, c->reader->ntags,
                                     diag);
-    if (status == STATUS_OK)
-        status = db_commit(c->index->db, NULL, diag);
-    db_rollback(c->index->db);
-    return status;
+    return db_end(c->index->db, status, diag);
 }
 
 enum status op_tags_page(const struct op_event_reader *reader,

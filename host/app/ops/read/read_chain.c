@@ -63,12 +63,11 @@ static enum status find_end(struct read_chain *chain, struct application *app,
     if (status == STATUS_OK)
         status = read_chain_check(chain, &progress, NULL, &applied, diag);
     if (status == STATUS_OK && applied)
-        status = read_model_switch_read(app->db, app->catalog, writer->name,
-                                        &arena, &state, diag);
+        status = read_model_switch_read(app->db, writer->name, &arena, &state,
+                                        diag);
     arena_free(&arena);
     if (status == STATUS_OK && state.filled)
-        status = topic_mark_read(&app->topics, app->db, app->catalog, topic,
-                                 &mark, diag);
+        status = topic_mark_read(&app->topics, app->db, topic, &mark, diag);
     if (status != STATUS_OK || !state.filled)
         return status;
     *end = mark.end;

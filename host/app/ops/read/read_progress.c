@@ -78,8 +78,8 @@ static enum status load_source(struct read_progress *progress,
     };
     for (size_t p = 0; p < count; p++)
         progress->partitions[p] = (struct read_partition){.pending = INT64_MAX};
-    return db_queue_query(app->db, catalog_sql(app->catalog, SQL_READ_PROGRESS),
-                          params, 3, take_partition, progress, -1, diag);
+    return db_queue_query(app->db, DB_BIND_ALL(SQL_READ_PROGRESS, params),
+                          take_partition, progress, -1, diag);
 }
 
 enum status read_progress_queue(struct read_progress *progress,
@@ -149,8 +149,7 @@ static enum status count_pending(struct read_progress *progress,
 
     if (progress->mark < 0 && topic_table_source(source) == NULL &&
         !db_in_transaction(app->db)) {
-        status = high_water_mark_queue(app->db, app->catalog, source, &mark,
-                                       diag);
+        status = high_water_mark_queue(app->db, source, &mark, diag);
         if (status == STATUS_OK)
             status = event_page_count(topic, app->db, filter, after, position,
                                       1, count, diag);
@@ -161,8 +160,7 @@ static enum status count_pending(struct read_progress *progress,
             return status;
     }
     if (progress->mark < 0) {
-        status = topic_mark_read(&app->topics, app->db, app->catalog, source,
-                                 &mark, diag);
+        status = topic_mark_read(&app->topics, app->db, source, &mark, diag);
         if (status != STATUS_OK)
             return status;
         progress->mark = high_water_mark_readable(app->db, &mark);
@@ -225,8 +223,7 @@ static enum status check_former(const struct read_progress *progress,
 
     (void)stpcpy(stpcpy(key, MANIFEST_TYPES), progress->other_sources);
     if (status == STATUS_OK && wanted > 0 && !progress->other_key) {
-        status = state_table_open(&state, app->db, app->catalog,
-                                  &app->settings->names, diag);
+        status = state_table_open(&state, app->db, &app->settings->names, diag);
         if (status == STATUS_OK)
             status = manifest_read_entry(&state, d->name, key, &arena, &types,
                                          diag);
@@ -318,8 +315,8 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
             db_integer(is_listener ? position : 0)};
 
         status = db_rows_each(app->db,
-                              catalog_sql(app->catalog, SQL_READ_UNDELIVERED),
-                              params, 7, take_undelivered, applied, diag);
+                              DB_BIND_ALL(SQL_READ_UNDELIVERED, params),
+                              take_undelivered, applied, diag);
     }
     if (status == STATUS_OK && !*applied && progress->halted) {
         diag_set(diag, STATUS_REFUSED,

@@ -155,12 +155,12 @@ static enum status read_progress(struct walk *w, struct diag *diag)
     if (changed)
         op_note(&h->notes, "the scripts have changed since the last rebuild, "
                            "and this result uses the current handlers");
-    status = skips_read(app->db, app->catalog, r->row.id, r->sources->topic, 0,
-                        INT64_MAX, &w->skips, diag);
+    status = skips_read(app->db, r->row.id, r->sources->topic, 0, INT64_MAX,
+                        &w->skips, diag);
     if (status == STATUS_OK && r->sources->holds)
-        status = db_rows_each(
-            app->db, catalog_sql(app->catalog, SQL_UNDELIVERED_KEY_ROWS),
-            params, 4, take_held, w, diag);
+        status = db_rows_each(app->db,
+                              DB_BIND_ALL(SQL_UNDELIVERED_KEY_ROWS, params),
+                              take_held, w, diag);
     if (status == STATUS_OK && !r->rebuilding)
         status = read_stored(w, diag);
     w->trusts_stored = w->compares && !changed;

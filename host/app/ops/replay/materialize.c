@@ -88,14 +88,14 @@ static enum status take_progress(void *arg, struct db_rows *row,
 static enum status read_undelivered(struct materializer *m, const char *id,
                                     struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(id), db_string(m->declaration->source),
-        db_text_value(m->request->key), db_integer(m->partition)};
     int64_t count = 0;
     bool found;
-    enum status status = db_query_int64(
-        m->app->db, catalog_sql(m->app->catalog, SQL_UNDELIVERED_OF_KEY),
-        params, 4, &count, &found, diag);
+    enum status status = db_query_int64(m->app->db,
+                                        SQL(UNDELIVERED_OF_KEY, db_string(id),
+                                            db_string(m->declaration->source),
+                                            db_text_value(m->request->key),
+                                            db_integer(m->partition)),
+                                        &count, &found, diag);
 
     if (status == STATUS_OK && count > 0)
         m->result->incomparable = clause(
@@ -109,14 +109,12 @@ static enum status read_row(struct materializer *m, const char *id,
 {
     struct application *app = m->app;
     const char *key = arena_string(&m->result->arena, m->request->key);
-    struct db_value param = db_string(id);
     enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_STATUS_PROGRESS), &param, 1,
-        take_progress, m, diag);
+        app->db, SQL(STATUS_PROGRESS, db_string(id)), take_progress, m, diag);
 
     if (status == STATUS_OK)
-        status = skips_read(app->db, app->catalog, id, m->declaration->source,
-                            0, INT64_MAX, &m->skips, diag);
+        status = skips_read(app->db, id, m->declaration->source, 0, INT64_MAX,
+                            &m->skips, diag);
     if (status == STATUS_OK)
         status = read_undelivered(m, id, diag);
     if (status == STATUS_OK)
@@ -135,7 +133,7 @@ static enum status read_stored(struct materializer *m, struct diag *diag)
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK && row.exists)
         status = read_row(m, row.id, diag);
     db_rollback(app->db);
@@ -324,9 +322,9 @@ static enum status fold(struct materializer *m, struct diag *diag)
 {
     struct topic *topic = topics_find(&m->app->topics, m->declaration->source);
     struct materialized *result = m->result;
-    enum status status = topic_mark_poll(
-        &m->app->topics, m->app->db, m->app->catalog, m->declaration->source,
-        &result->position, diag);
+    enum status status = topic_mark_poll(&m->app->topics, m->app->db,
+                                         m->declaration->source,
+                                         &result->position, diag);
 
     /* Without a snapshot, compaction could delete a replayed state before its
      * retraction. */

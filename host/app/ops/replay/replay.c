@@ -48,12 +48,11 @@ static enum status check_compaction(const struct replay *r,
 {
     const struct application *app = r->call->context.app;
     const struct event_filter all = {.ntypes = 0};
-    const struct db_value topic = db_string(s->topic);
     int64_t through = 0, unread = 0;
     bool found = false;
     enum status status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_COMPACTION_POSITION), &topic, 1,
-        &through, &found, diag);
+        app->db, SQL(COMPACTION_POSITION, db_string(s->topic)), &through,
+        &found, diag);
 
     if (status == STATUS_OK && found && through > s->lowest)
         status = event_page_count(topics_find(&app->topics, s->topic), app->db,
@@ -128,8 +127,8 @@ static enum status read_source(struct replay *r, struct replay_source *s,
 
     s->checkpoints = (struct checkpoints){.partitions = count, .position = at};
     if (r->row.exists)
-        status = checkpoint_read(app->db, app->catalog, r->row.id, s->topic,
-                                 &s->checkpoints, &lock, diag);
+        status = checkpoint_read(app->db, r->row.id, s->topic, &s->checkpoints,
+                                 &lock, diag);
     s->is_new = status == STATUS_REFUSED;
     if (status != STATUS_OK && !s->is_new)
         return status;
@@ -142,10 +141,10 @@ static enum status read_source(struct replay *r, struct replay_source *s,
         s->highest = at[p] > s->highest ? at[p] : s->highest;
     }
     s->end = s->highest > s->end ? s->highest : s->end;
-    status = lost_history_read(
-        &(struct lost_history){&app->topics, app->db, app->catalog,
-                               &app->settings->names, r->declaration->name},
-        s->topic, &s->deleted_through, diag);
+    status = lost_history_read(&(struct lost_history){&app->topics, app->db,
+                                                      &app->settings->names,
+                                                      r->declaration->name},
+                               s->topic, &s->deleted_through, diag);
     if (status == STATUS_OK && strcmp(s->topic, TOPIC_EVENT_STORE) == 0)
         status = read_archives(r, s, diag);
     s->lacks_archived = s->archives != NULL ||
@@ -168,13 +167,13 @@ enum status replay_begin(struct replay *r, struct diag *diag)
                                   r->nsources * sizeof(*r->sources));
     for (size_t i = 0; status == STATUS_OK && i < r->nsources; i++) {
         r->sources[i].topic = d->sources[i];
-        status = topic_mark_poll(&app->topics, app->db, app->catalog,
-                                 r->sources[i].topic, &r->sources[i].end, diag);
+        status = topic_mark_poll(&app->topics, app->db, r->sources[i].topic,
+                                 &r->sources[i].end, diag);
     }
     if (status == STATUS_OK)
         status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
-        status = registry_read(app->db, app->catalog, &name, &r->row, diag);
+        status = registry_read(app->db, &name, &r->row, diag);
     r->rebuilding = r->row.exists && r->row.state == CONSUMER_REBUILDING;
     for (size_t i = 0; status == STATUS_OK && i < r->nsources; i++)
         status = read_source(r, &r->sources[i], diag);
@@ -272,14 +271,13 @@ static enum status replay_page(struct pass *p, int64_t after, struct diag *diag)
                                          diag);
 
     if (status == STATUS_OK && s->archives != NULL)
-        status = archived_streams_skip(p->app->db, p->app->catalog,
-                                       s->deleted_through, &p->page, diag);
+        status = archived_streams_skip(p->app->db, s->deleted_through, &p->page,
+                                       diag);
     p->undelivered.count = 0;
     if (status == STATUS_OK && s->holds)
         status = undelivered_recorded(
-            p->app->db, p->app->catalog, p->replay->row.id, s->topic, after,
-            p->page.through, &p->page.arena, &p->undelivered.rows,
-            &p->undelivered.count, diag);
+            p->app->db, p->replay->row.id, s->topic, after, p->page.through,
+            &p->page.arena, &p->undelivered.rows, &p->undelivered.count, diag);
     for (size_t i = 0; status == STATUS_OK && i < p->page.count; i++) {
         p->message = &p->page.messages[i];
         take_message(p);

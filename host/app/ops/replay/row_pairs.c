@@ -36,7 +36,7 @@ enum status row_pairs_add(struct db *pairs, size_t table, enum row_side side,
                                 db_null(), db_null()};
 
     params[2 + side] = db_text_value(json);
-    return db_execute(pairs, &sql, params, 4, NULL, diag);
+    return db_execute(pairs, DB_BIND_ALL(&sql, params), NULL, diag);
 }
 
 static enum status take_pair(void *arg, struct db_rows *row, struct diag *diag)
@@ -56,8 +56,7 @@ enum status row_pairs_each(struct db *pairs, size_t table, row_pair_fn fn,
                            void *arg, struct diag *diag)
 {
     const struct db_sql sql = db_sql_make(TEXT_LITERAL(EACH), DB_HOST);
-    const struct db_value param = db_integer((int64_t)table);
 
-    return db_rows_each(pairs, &sql, &param, 1, take_pair,
-                        &(struct walk){fn, arg}, diag);
+    return db_rows_each(pairs, DB_BIND(&sql, db_integer((int64_t)table)),
+                        take_pair, &(struct walk){fn, arg}, diag);
 }

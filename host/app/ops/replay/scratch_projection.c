@@ -147,8 +147,10 @@ static enum status open_keyed(struct scratch_projection *s, struct diag *diag)
     if (status == STATUS_OK)
         status = catalog_open(db_dialect(s->db), settings->names.fill,
                               &s->catalog, diag);
-    if (status == STATUS_OK)
-        status = schema_prepare(s->db, &schema, diag);
+    if (status != STATUS_OK)
+        return status;
+    db_use_catalog(s->db, s->catalog);
+    status = schema_prepare(s->db, &schema, diag);
     if (status == STATUS_OK)
         status = declared_table_scratch(s->db, &settings->names, s->declaration,
                                         diag);
@@ -158,7 +160,6 @@ static enum status open_keyed(struct scratch_projection *s, struct diag *diag)
         .declaration = s->declaration,
         .handler = script_handler(s->app->script),
         .names = &settings->names,
-        .catalog = s->catalog,
         .ids = &s->app->ids,
         .clock = &s->app->clock,
         .db = s->app->db, /* only for ctx:query */
@@ -177,9 +178,7 @@ static enum status reset(struct scratch_projection *s, struct diag *diag)
         status = s->applier.ops->reset(s->applier.self, s->db, &failure, diag);
     if (status == STATUS_FAILED && failure.reason[0] != '\0')
         diag_set(diag, status, "%s", failure.reason);
-    if (status == STATUS_OK)
-        status = db_commit(s->db, NULL, diag);
-    db_rollback(s->db);
+    status = db_end(s->db, status, diag);
     s->applier.ops->end(s->applier.self);
     return status == STATUS_OK ? status : diag_wrap(diag, "reset");
 }
@@ -195,9 +194,8 @@ static enum status open_sql(struct scratch_projection *s, struct diag *diag)
             return diag_wrap(diag, "a SQL projection is replayed in a scratch "
                                    "schema or database; use --database with a "
                                    "user who can create one");
-        status = db_rows_each(app->db,
-                              catalog_sql(app->catalog, SQL_QUALIFIED_NAMES),
-                              NULL, 0, take_outside, s, diag);
+        status = db_rows_each(app->db, SQL(QUALIFIED_NAMES), take_outside, s,
+                              diag);
     }
     if (status == STATUS_OK)
         status = confine(s, d->tables_sql, diag);

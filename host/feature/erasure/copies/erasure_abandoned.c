@@ -152,9 +152,8 @@ static enum status is_finished(const struct search *s, const struct row *row,
     int64_t count = 0;
     bool found;
     const enum status status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_JOBS_LEFT),
-        (struct db_value[]){db_texts(&row->read.roles[ROLE_ID], 1)}, 1, &count,
-        &found, diag);
+        app->db, SQL(ERASURE_JOBS_LEFT, db_texts(&row->read.roles[ROLE_ID], 1)),
+        &count, &found, diag);
 
     *finished = count == 0;
     return status;

@@ -14,9 +14,8 @@ static enum status warn(struct erasure_work *work, struct db *db,
         .reason = "digests of HTTP requests could confirm a guessed request; "
                   "later calls delete them after 30 days"};
     bool found;
-    const enum status status = db_query_int64(
-        db, catalog_sql(work->app->catalog, SQL_ERASURE_CALL_KEYS), NULL, 0,
-        &entry.count, &found, diag);
+    const enum status status = db_query_int64(db, SQL(ERASURE_CALL_KEYS),
+                                              &entry.count, &found, diag);
 
     if (status == STATUS_OK && entry.count > 0)
         erasure_report_add(work->report, &work->report->warnings, &entry,

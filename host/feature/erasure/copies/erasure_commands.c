@@ -29,11 +29,11 @@ static enum status redact_rejections(struct erasure_work *work,
     struct application *app = work->app;
     int64_t count = 0;
     const enum status status = db_execute(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_REJECTIONS),
-        (struct db_value[]){db_text_value(subject), db_string(ERASED_REJECTION),
-                            own_types(work, subject),
-                            db_integer(!erasure_work_is_number(subject))},
-        4, &count, diag);
+        app->db,
+        SQL(ERASURE_REJECTIONS, db_text_value(subject),
+            db_string(ERASED_REJECTION), own_types(work, subject),
+            db_integer(!erasure_work_is_number(subject))),
+        &count, diag);
 
     erasure_work_erased(work, "command-results",
                         app->settings->names.table[TABLE_COMMAND_RESULTS], NULL,
@@ -85,13 +85,12 @@ static enum status delete_digests(struct erasure_work *work,
         events[i] = arena_copy(&work->arena, buffer_text(&event));
     }
     buffer_free(&event);
-    status = db_execute(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_DIGESTS),
-        (struct db_value[]){db_text_value(subject),
+    status = db_execute(app->db,
+                        SQL(ERASURE_DIGESTS, db_text_value(subject),
                             db_texts(events, topic->count),
                             own_types(work, subject),
-                            db_integer(!erasure_work_is_number(subject))},
-        4, &count, diag);
+                            db_integer(!erasure_work_is_number(subject))),
+                        &count, diag);
     erasure_work_erased(work, "command-results", table, NULL, count);
     return status;
 }

@@ -227,7 +227,7 @@ static enum status read_rows(struct search *s, struct diag *diag)
                                       db_texts(work->keys, work->nkeys),
                                       db_texts(origins->items, origins->count)};
     struct db_sql sql = s->table == names->table[place->table]
-                            ? *catalog_sql(work->app->catalog, place->statement)
+                            ? *db_sql_of(work->app->db, place->statement)
                             : erasure_work_sql(work, place->statement,
                                                s->table);
     bool exists = true;
@@ -239,8 +239,8 @@ static enum status read_rows(struct search *s, struct diag *diag)
     if (status != STATUS_OK || !exists)
         return status;
     sql.large = true;
-    return db_rows_each(work->app->db, &sql, params, place->nparams, take_row,
-                        s, diag);
+    return db_rows_each(work->app->db, DB_BIND_N(&sql, params, place->nparams),
+                        take_row, s, diag);
 }
 
 static enum status take_awaiting(void *arg, struct db_rows *row,
@@ -263,9 +263,7 @@ static enum status find_awaiting(struct search *s, struct diag *diag)
 
     for (size_t i = 0; i < s->count; i++)
         ids[i] = s->rows[i].id;
-    return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_ERASURE_AWAITING),
-                        (struct db_value[]){db_texts(ids, s->count)}, 1,
+    return db_rows_each(app->db, SQL(ERASURE_AWAITING, db_texts(ids, s->count)),
                         take_awaiting, s, diag);
 }
 

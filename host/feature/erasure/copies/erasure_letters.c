@@ -107,9 +107,8 @@ static enum status rewrite_topic(struct erasure_work *work,
         return STATUS_OK;
     for (size_t i = 0; i < topic->count; i++)
         positions[i] = topic->changes[i].before.position;
-    status = db_rows_each(app->db,
-                          catalog_sql(app->catalog, SQL_ERASURE_LETTERS),
-                          params, 3, take_row, &l, diag);
+    status = db_rows_each(app->db, DB_BIND_ALL(SQL_ERASURE_LETTERS, params),
+                          take_row, &l, diag);
     for (size_t i = 0; status == STATUS_OK && i < l.count; i++)
         status = rewrite_row(work, topic, &l.rows[i], diag);
     return status;

@@ -79,12 +79,11 @@ static enum status add_owners(struct saga_search *s, size_t first,
                 memcmp(ids->items[i].data, rule->prefix.data, skip) == 0)
                 values[count++] = (struct text){ids->items[i].data + skip,
                                                 ids->items[i].len - skip};
-        status = db_rows_each(
-            app->db, catalog_sql(app->catalog, SQL_ERASURE_OWNERS),
-            (struct db_value[]){db_string(s->saga->name),
-                                db_text_value(rule->stored_as),
-                                db_texts(values, count)},
-            3, take_owner, s, diag);
+        status = db_rows_each(app->db,
+                              SQL(ERASURE_OWNERS, db_string(s->saga->name),
+                                  db_text_value(rule->stored_as),
+                                  db_texts(values, count)),
+                              take_owner, s, diag);
     }
     return status;
 }
@@ -147,8 +146,7 @@ static enum status find_shared(struct saga_search *s,
     if (reader.nkeys == 0 || work->values->count == 0)
         return STATUS_OK;
     if (more)
-        status = topic_mark_read(&app->topics, app->db, app->catalog, d->source,
-                                 &mark, diag);
+        status = topic_mark_read(&app->topics, app->db, d->source, &mark, diag);
     s->origin = ORIGIN_SHARED;
     for (size_t i = 0; (!more || mark.start > 0) && i < reader.nkeys; i++)
         if (!erasure_work_owns(work, keys[i]))

@@ -256,7 +256,7 @@ static enum status add_recorded(struct listing *l, struct diag *diag)
     struct manifest stored = {.count = 0};
     const size_t len = strlen(MANIFEST_TABLE);
     struct state_table state;
-    enum status status = state_table_open(&state, app->db, app->catalog,
+    enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
     if (status == STATUS_OK)
@@ -439,7 +439,8 @@ enum status erasure_tables_read(struct erasure_work *work,
     }
     sql = db_sql_make(buffer_text(&text), DB_HOST);
     sql.large = id == NULL;
-    status = db_rows_each(db, &sql, &param, id != NULL, take_row, &r, diag);
+    status = db_rows_each(db, DB_BIND_N(&sql, &param, id != NULL), take_row, &r,
+                          diag);
     buffer_free(&text);
     arena_free(&scratch);
     return status;

@@ -68,7 +68,7 @@ static enum status read_rows(struct search *s, struct diag *diag)
     sql = erasure_work_sql(s->work, SQL_ERASURE_TEXTS, source.data);
     sql.large = true;
     buffer_free(&source);
-    return db_rows_each(s->work->app->db, &sql, NULL, 0, take_row, s, diag);
+    return db_rows_each(s->work->app->db, DB_BIND(&sql), take_row, s, diag);
 }
 
 static enum status redact_rows(struct search *s, struct diag *diag)
@@ -99,9 +99,8 @@ static enum status delete_uniques(struct search *s, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < s->count; i += 2) {
         int64_t deleted = 0;
 
-        status = db_execute(
-            app->db, catalog_sql(app->catalog, SQL_ERASURE_UNIQUES_DELETE),
-            &s->cells[i], 1, &deleted, diag);
+        status = db_execute(app->db, SQL(ERASURE_UNIQUES_DELETE, s->cells[i]),
+                            &deleted, diag);
         erasure_work_erased(s->work, s->place->word, s->table, NULL, deleted);
     }
     return status;

@@ -67,7 +67,7 @@ static enum status check_digest(struct checking *c, struct text digest,
         size_t count = 0, found = 0;
 
         rows = (struct tag_rows){.arena = arena};
-        status = event_tags_page(app->store, app->db, digest, after,
+        status = event_tags_page(app->db, digest, after,
                                  SIZE(ERASURE_ARCHIVE_ROWS), &rows, diag);
         for (size_t i = 0; i < rows.count; i++)
             after = positions[i] = rows.items[i].position;
@@ -161,9 +161,8 @@ enum status erasure_archives_check(struct erasure_work *work,
     enum status status = archived_streams_read(&c.archived, diag);
 
     if (status == STATUS_OK && c.archived.used)
-        status = db_rows_each(app->db,
-                              catalog_sql(app->catalog, SQL_ARCHIVE_WRITING),
-                              NULL, 0, refuse_unfinished, NULL, diag);
+        status = db_rows_each(app->db, SQL(ARCHIVE_WRITING), refuse_unfinished,
+                              NULL, diag);
     keep_personal(&c);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (!streams[i].by_number || is_named_by_id(&c, streams[i].type))
@@ -207,12 +206,12 @@ enum status erasure_archives_report(struct erasure_work *work,
                                     struct diag *diag)
 {
     struct application *app = work->app;
-    const struct db_value ids = db_texts(work->event_ids, work->nevent_ids);
 
     return work->covered
                ? db_rows_each(app->db,
-                              catalog_sql(app->catalog, SQL_ERASURE_OF_EVENTS),
-                              &ids, 1, report_altered, work, diag)
+                              SQL(ERASURE_OF_EVENTS,
+                                  db_texts(work->event_ids, work->nevent_ids)),
+                              report_altered, work, diag)
                : STATUS_OK;
 }
 
@@ -262,9 +261,8 @@ static enum status take_due(void *arg, struct db_rows *row, struct diag *diag)
 static enum status read_due(struct restoring *r, struct diag *diag)
 {
     struct application *app = r->app;
-    enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_DUE_ALL), NULL, 0,
-        take_due, r, diag);
+    enum status status = db_rows_each(app->db, SQL(ERASURE_DUE_ALL), take_due,
+                                      r, diag);
 
     if (status == STATUS_OK && r->ndue > 0 &&
         !event_types_have_personal(script_event_types(app->script)))
@@ -325,9 +323,9 @@ static enum status read_erasers(struct restoring *r, struct diag *diag)
     }
     if (count == 0)
         return STATUS_OK;
-    return db_rows_each(
-        r->app->db, catalog_sql(r->app->catalog, SQL_ERASURE_OF_EVENTS),
-        (struct db_value[]){db_texts(ids, count)}, 1, take_eraser, r, diag);
+    return db_rows_each(r->app->db,
+                        SQL(ERASURE_OF_EVENTS, db_texts(ids, count)),
+                        take_eraser, r, diag);
 }
 
 /* Sets *request to the subject's if the event has personal members of it. */
@@ -390,10 +388,9 @@ static enum status restore_event(const struct restoring *r, size_t i,
     if (all->trial || !(erased || differs))
         return STATUS_OK;
     /* Importing the original event must stay a repeat. */
-    return db_queue(r->app->db,
-                    catalog_sql(r->app->catalog, SQL_ERASURE_EVENT_ADD),
-                    (struct db_value[]){db_uuid(event->id), db_uuid(*request)},
-                    2, DB_ANY_ROWS, -1, diag);
+    return db_write(
+        r->app->db,
+        SQL(ERASURE_EVENT_ADD, db_uuid(event->id), db_uuid(*request)), diag);
 }
 
 /* The next run of the request finds the copies of these values. */

@@ -280,7 +280,7 @@ enum status erasure_checks_scripts(struct erasure_work *work, struct diag *diag)
     const char *json = NULL;
     size_t ndeployed, ndeclared;
     struct state_table state;
-    enum status status = state_table_open(&state, app->db, app->catalog,
+    enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
     if (status == STATUS_OK)

@@ -35,7 +35,6 @@ enum status erasure_enqueued_read(struct erasure_work *work, struct diag *diag)
 
     if (status != STATUS_OK || !exists)
         return status;
-    return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_ERASURE_JOB_REQUESTS),
-                        &subject, 1, take_request, work, diag);
+    return db_rows_each(app->db, SQL(ERASURE_JOB_REQUESTS, subject),
+                        take_request, work, diag);
 }

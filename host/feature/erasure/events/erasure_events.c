@@ -107,9 +107,8 @@ static enum status record(struct erasure_work *work, const struct uuid *id,
     const struct db_value row[] = {db_uuid(*id), db_uuid(work->subject->id)};
 
     work->fresh++;
-    return db_queue(work->app->db,
-                    catalog_sql(work->app->catalog, SQL_ERASURE_EVENT_ADD), row,
-                    2, DB_ANY_ROWS, -1, diag);
+    return db_write(work->app->db, DB_BIND_ALL(SQL_ERASURE_EVENT_ADD, row),
+                    diag);
 }
 
 /* Computes the change of one candidate. Sets *taken if this run covers it. */
@@ -200,8 +199,7 @@ static enum status rewrite_store(struct erasure_work *work, struct diag *diag)
     struct message *events = NULL;
     size_t count = 0;
     const bool all_due = erasure_due_in_store(work);
-    enum status status = archived_streams_hold(work->app->db,
-                                               work->app->catalog, diag);
+    enum status status = archived_streams_hold(work->app->db, diag);
 
     if (status == STATUS_OK)
         status = erasure_search_store(work, all_due, &events, &count, diag);
@@ -265,9 +263,9 @@ static enum status rewrite_captured(struct erasure_work *work,
         db_texts(work->types, work->ntypes), db_texts(&subject->plain, 1),
         db_texts(subject->spellings, subject->nspellings)};
     struct candidates c = {.work = work};
-    enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_CAPTURED), params, 3,
-        take_captured, &c, diag);
+    enum status status = db_rows_each(app->db,
+                                      DB_BIND_ALL(SQL_ERASURE_CAPTURED, params),
+                                      take_captured, &c, diag);
 
     if (status == STATUS_OK)
         status = take_all(&c, topic, diag);
@@ -349,9 +347,10 @@ static enum status find_padded_time(const struct typed_env *env,
         return STATUS_OK;
     memcpy(padded, subject->canonical.data, subject->canonical.len);
     if (subject->canonical.len != strlen(padded))
-        status = db_rows_each(env->db, sql, &value, 1, take_typed_id, s, diag);
+        status = db_rows_each(env->db, DB_BIND(sql, value), take_typed_id, s,
+                              diag);
     if (status == STATUS_OK && padded[0] == '0')
-        status = db_rows_each(env->db, sql, &shorter, 1, take_typed_id, s,
+        status = db_rows_each(env->db, DB_BIND(sql, shorter), take_typed_id, s,
                               diag);
     return status;
 }
@@ -381,12 +380,13 @@ static enum status find_typed(struct erasure_work *work,
             : SQL_ERASURE_TYPED,
         source.data);
     buffer_free(&source);
-    status = db_rows_each(env->db, &sql, &subject, 1, take_typed_id, s, diag);
+    status = db_rows_each(env->db, DB_BIND(&sql, subject), take_typed_id, s,
+                          diag);
     for (size_t i = 1; status == STATUS_OK && i < work->subject->nspellings &&
                        member->field->type == FIELD_TEXT;
          i++) {
         subject = db_text_value(work->subject->spellings[i]);
-        status = db_rows_each(env->db, &sql, &subject, 1, take_typed_id, s,
+        status = db_rows_each(env->db, DB_BIND(&sql, subject), take_typed_id, s,
                               diag);
     }
     if (status == STATUS_OK && member->field->type == FIELD_TIME)
@@ -438,8 +438,7 @@ static enum status rewrite_found(struct erasure_work *work,
     status = read_known(&c, diag);
     if (status == STATUS_OK)
         status = db_rows_each(env->db,
-                              catalog_sql(env->catalog, SQL_ERASURE_UNFINISHED),
-                              (struct db_value[]){db_texts(c.ids, c.count)}, 1,
+                              SQL(ERASURE_UNFINISHED, db_texts(c.ids, c.count)),
                               take_unfinished, s, diag);
     for (size_t i = 0; status == STATUS_OK && i < s->count; i++) {
         struct erasure_change change;
@@ -533,8 +532,7 @@ static enum status find_blind(struct erasure_work *work, struct diag *diag)
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
     const enum status status = topic_mark_read(
-        &app->topics, app->db, app->catalog, TOPIC_EVENT_CAPTURE, &captured,
-        diag);
+        &app->topics, app->db, TOPIC_EVENT_CAPTURE, &captured, diag);
 
     for (const struct declaration *d = list; d < list + count; d++) {
         for (size_t s = 0; s < d->nsources; s++) {

@@ -124,8 +124,8 @@ enum status erasure_search_all(struct erasure_work *work, const char *topic,
     struct application *app = work->app;
     struct event_page page = {.arena = ARENA_EMPTY};
     struct high_water_mark mark = {.end = 0};
-    enum status status = topic_mark_read(&app->topics, app->db, app->catalog,
-                                         topic, &mark, diag);
+    enum status status = topic_mark_read(&app->topics, app->db, topic, &mark,
+                                         diag);
 
     for (int64_t after = 0; status == STATUS_OK && after < mark.end;) {
         const struct event_range range = {after, mark.end,
@@ -182,9 +182,9 @@ enum status erasure_search_types(struct erasure_work *work,
                 work, SQL_ERASURE_STREAM_TYPES, table);
 
             buffer_clear(&type);
-            status = db_rows_each(work->app->db, &sql,
-                                  (struct db_value[]){db_string(after)}, 1,
-                                  take_type, &type, diag);
+            status = db_rows_each(work->app->db,
+                                  DB_BIND(&sql, db_string(after)), take_type,
+                                  &type, diag);
             if (status != STATUS_OK || type.len == 0)
                 break;
             erasure_work_add_name(work, types, buffer_text(&type));
@@ -256,11 +256,9 @@ static enum status check_number(struct erasure_work *work,
     if (linked == 0 || unrelated > 0)
         erasure_work_add_link(work, key, LINK_AMBIGUOUS);
     else if (status == STATUS_OK)
-        status = db_rows_each(
-            work->app->db,
-            catalog_sql(work->app->catalog, SQL_ERASURE_CAPTURED_KEY),
-            (struct db_value[]){db_text_value(key)}, 1, take_numbered, work,
-            diag);
+        status = db_rows_each(work->app->db,
+                              SQL(ERASURE_CAPTURED_KEY, db_text_value(key)),
+                              take_numbered, work, diag);
     arena_free(&scratch);
     return status;
 }

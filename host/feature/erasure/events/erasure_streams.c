@@ -117,7 +117,8 @@ static enum status drop_snapshots(struct erasure_work *work,
                        event->aggregate_type))
             table = names->aggregates[i].snapshots;
     sql = erasure_work_sql(work, SQL_SNAPSHOT_FORGET, table);
-    status = db_execute(work->app->db, &sql, params, 3, &deleted, diag);
+    status = db_execute(work->app->db, DB_BIND_ALL(&sql, params), &deleted,
+                        diag);
     erasure_work_erased(work, "snapshots", table,
                         arena_string(&work->arena, event->aggregate_type),
                         deleted);

@@ -15,9 +15,9 @@ static enum status delete_heads(struct erasure_work *work,
         return STATUS_OK;
     for (size_t i = 0; i < rows->count; i++)
         tags[i] = rows->items[i].tag;
-    return db_execute(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_HEADS_DELETE),
-        (struct db_value[]){db_texts(tags, rows->count)}, 1, NULL, diag);
+    return db_execute(app->db,
+                      SQL(ERASURE_HEADS_DELETE, db_texts(tags, rows->count)),
+                      NULL, diag);
 }
 
 enum status erasure_tags_replace(struct erasure_work *work, struct diag *diag)
@@ -41,8 +41,7 @@ enum status erasure_tags_replace(struct erasure_work *work, struct diag *diag)
     }
     if (count == 0 || !tagging_is_used(work->app->script))
         return STATUS_OK;
-    status = event_tags_at(index.store, index.db, positions, count, &prior,
-                           diag);
+    status = event_tags_at(index.db, positions, count, &prior, diag);
     if (status == STATUS_OK)
         status = tag_index_replace(&index, events, count, diag);
     if (status == STATUS_OK)

@@ -152,10 +152,9 @@ static enum status fold_page(struct folding *f, struct key_reader *reader,
     f->undelivered.count = 0;
     if (holds && page->count > 0)
         status = undelivered_recorded(
-            f->app->db, f->app->catalog, f->fold->consumer_id,
-            f->declaration->source, page->messages[0].position - 1,
-            page->through, &page->arena, &f->undelivered.rows,
-            &f->undelivered.count, diag);
+            f->app->db, f->fold->consumer_id, f->declaration->source,
+            page->messages[0].position - 1, page->through, &page->arena,
+            &f->undelivered.rows, &f->undelivered.count, diag);
     for (size_t i = 0; status == STATUS_OK && i < page->count; i++) {
         const size_t before = reader->nunits;
         struct failure ignored;
@@ -234,12 +233,12 @@ static enum status fold_sources(struct folding *f, struct diag *diag)
         struct checkpoint_lock lock = {.epoch = 0};
 
         f->declaration = d;
-        status = checkpoint_read(app->db, app->catalog, fold->consumer_id,
-                                 d->source, &f->checkpoints, &lock, diag);
+        status = checkpoint_read(app->db, fold->consumer_id, d->source,
+                                 &f->checkpoints, &lock, diag);
         skips_clear(&f->skips);
         if (status == STATUS_OK && lock.skipped)
-            status = skips_read(app->db, app->catalog, fold->consumer_id,
-                                d->source, 0, INT64_MAX, &f->skips, diag);
+            status = skips_read(app->db, fold->consumer_id, d->source, 0,
+                                INT64_MAX, &f->skips, diag);
         if (status == STATUS_OK)
             status = fold_source(f, lock.undelivered, diag);
     }

@@ -59,8 +59,8 @@ static enum status read_stored(struct erasure_fold *fold,
                        fold, diag);
     if (status != STATUS_OK)
         return status;
-    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_ERASURE_TOPIC),
-                        params, 2, take_record, fold, diag);
+    return db_rows_each(app->db, DB_BIND_ALL(SQL_ERASURE_TOPIC, params),
+                        take_record, fold, diag);
 }
 
 /* A topic's message has the metadata of the message that caused it. */
@@ -123,11 +123,11 @@ static enum status publish(struct erasure_fold *fold,
     struct read_model_switch topic;
     struct read_model_writer writer;
     enum status status = read_model_switch_read(
-        app->db, app->catalog, name, &fold->work->arena, &topic, diag);
+        app->db, name, &fold->work->arena, &topic, diag);
 
     if (status != STATUS_OK || !topic.on)
         return status;
-    read_model_writer_init(&writer, name, &app->settings->names, app->catalog,
+    read_model_writer_init(&writer, name, &app->settings->names,
                            app->settings->partitions, app->settings->notify);
     status = read_model_append(&writer, app->db, clock_now(&app->clock),
                                messages, count, &fold->work->arena, diag);
@@ -185,8 +185,8 @@ static enum status write_rows(struct erasure_fold *fold,
     }
     if (status != STATUS_OK || *count == 0)
         return status;
-    status = code_note_keep(app->db, app->catalog, row,
-                            &fold->declaration->fingerprint, diag);
+    status = code_note_keep(app->db, row, &fold->declaration->fingerprint,
+                            diag);
     return status == STATUS_OK ? publish(fold, messages, *count, diag) : status;
 }
 

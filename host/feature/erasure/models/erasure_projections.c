@@ -132,8 +132,8 @@ static enum status find_holders(struct erasure_fold *fold, bool scans,
                            source.data);
     sql.large = scans;
     buffer_free(&source);
-    return db_rows_each(work->app->db, &sql, &keys, scans ? 0 : 1, take_holder,
-                        fold, diag);
+    return db_rows_each(work->app->db, DB_BIND_N(&sql, &keys, scans ? 0 : 1),
+                        take_holder, fold, diag);
 }
 
 /* --- what a run leaves to the next ---------------------------------------- */
@@ -237,8 +237,8 @@ static enum status check_source(struct erasure_fold *fold, const char *source,
     enum status status;
 
     checkpoints_init(&stored, app->settings->partitions);
-    status = checkpoint_read(app->db, app->catalog, fold->consumer_id, source,
-                             &stored, &lock, diag);
+    status = checkpoint_read(app->db, fold->consumer_id, source, &stored, &lock,
+                             diag);
     checkpoints_free(&stored);
     if (status != STATUS_OK)
         return status;
@@ -248,8 +248,7 @@ static enum status check_source(struct erasure_fold *fold, const char *source,
                         "it is being rebuilt; wait until the rebuild ends");
     if (read_model_topic_projection(source) == NULL)
         status = lost_history_read(
-            &(struct lost_history){&app->topics, app->db, app->catalog,
-                                   &app->settings->names,
+            &(struct lost_history){&app->topics, app->db, &app->settings->names,
                                    fold->declaration->name},
             source, &lost, diag);
     if (status != STATUS_OK || lost == 0)
@@ -358,8 +357,7 @@ static enum status lock_and_rewrite(struct erasure_fold *fold, bool moves,
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION,
                                        fold->declaration->name};
     struct consumer_row row = {.exists = false};
-    enum status status = registry_read(app->db, app->catalog, &name, &row,
-                                       diag);
+    enum status status = registry_read(app->db, &name, &row, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -376,13 +374,13 @@ static enum status lock_and_rewrite(struct erasure_fold *fold, bool moves,
         return STATUS_OK;
     fold->consumer_id = row.id;
     if (may_miss_keys(fold->work, fold->declaration))
-        status = checkpoint_lock_all(app->db, app->catalog, row.id, diag);
+        status = checkpoint_lock_all(app->db, row.id, diag);
     if (status == STATUS_OK)
         status = find_holders(fold, needs_scan(fold, &row), diag);
     if (status == STATUS_OK && fold->count > 0)
-        status = checkpoint_lock_all(app->db, app->catalog, row.id, diag);
+        status = checkpoint_lock_all(app->db, row.id, diag);
     if (status == STATUS_OK && fold->count > 0) /* it may have changed */
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
+        status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK && fold->count > 0)
         status = rewrite(fold, &row, moves, diag);
     fold->consumer_id = NULL;
@@ -428,8 +426,7 @@ static enum status update_keyed(struct erasure_work *work,
     struct key_search search = {.fold = &fold};
     enum status status = STATUS_OK;
 
-    read_model_table_init(&fold.table, d, &work->app->settings->names,
-                          work->app->catalog);
+    read_model_table_init(&fold.table, d, &work->app->settings->names);
     for (size_t s = 0; status == STATUS_OK && s < d->nsources; s++)
         status = find_keys(&search, declaration_source(d, s), diag);
     if (status == STATUS_OK)

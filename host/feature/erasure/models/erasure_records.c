@@ -47,8 +47,7 @@ static enum status find_keys(struct search *s, struct diag *diag)
     struct erasure_work *work = s->work;
     const struct db_value params[] = {db_string(s->projection),
                                       db_texts(&work->subject->plain, 1)};
-    struct db_sql sql = *catalog_sql(work->app->catalog,
-                                     SQL_ERASURE_TOPIC_HOLDERS);
+    struct db_sql sql = *db_sql_of(work->app->db, SQL_ERASURE_TOPIC_HOLDERS);
 
     for (size_t i = 0; i < work->nkeys; i++)
         add_key(s, work->keys[i]);
@@ -58,7 +57,8 @@ static enum status find_keys(struct search *s, struct diag *diag)
         !s->fold->declaration->own_key)
         return STATUS_OK;
     sql.large = true;
-    return db_rows_each(work->app->db, &sql, params, 2, take_holder, s, diag);
+    return db_rows_each(work->app->db, DB_BIND_ALL(&sql, params), take_holder,
+                        s, diag);
 }
 
 /* A record has the metadata of the message that caused it. */
@@ -123,11 +123,10 @@ static enum status redact_topic(struct search *s, struct diag *diag)
 
     s->records.name = topic->name;
     if (status == STATUS_OK && s->known.count > 0)
-        status = db_rows_each(
-            app->db, catalog_sql(app->catalog, SQL_ERASURE_TOPIC),
-            (struct db_value[]){db_string(s->projection),
-                                db_texts(s->keys, s->known.count)},
-            2, take_record, s, diag);
+        status = db_rows_each(app->db,
+                              SQL(ERASURE_TOPIC, db_string(s->projection),
+                                  db_texts(s->keys, s->known.count)),
+                              take_record, s, diag);
     map_clear(&s->known);
     for (size_t i = s->records.count; i-- > 0;) {
         const struct erasure_change *record = &s->records.changes[i];

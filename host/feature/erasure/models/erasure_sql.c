@@ -55,13 +55,12 @@ static enum status read_generation(struct application *app,
     struct consumer_row row = {.exists = false};
     struct checkpoint_lock lock = {.epoch = 0};
     struct checkpoints stored;
-    enum status status = registry_read(app->db, app->catalog, &name, &row,
-                                       diag);
+    enum status status = registry_read(app->db, &name, &row, diag);
 
     checkpoints_init(&stored, app->settings->partitions);
     if (status == STATUS_OK && row.exists)
-        status = checkpoint_read(app->db, app->catalog, row.id, d->source,
-                                 &stored, &lock, diag);
+        status = checkpoint_read(app->db, row.id, d->source, &stored, &lock,
+                                 diag);
     checkpoints_free(&stored);
     *current = !row.exists ||
                registry_verdict(&row, &d->fingerprint) != FINGERPRINT_CHANGED;

@@ -40,7 +40,7 @@ static int64_t count_rest(struct application *app, enum table_id id)
         buffer_printf(&text, "SELECT count(*) FROM %s%s", table,
                       REST[id].condition);
         sql = db_sql_make(buffer_text(&text), DB_HOST);
-        if (db_query_int64(app->db, &sql, NULL, 0, &count, &found, &ignored) ==
+        if (db_query_int64(app->db, DB_BIND(&sql), &count, &found, &ignored) ==
             STATUS_OK)
             total += count;
     }
@@ -95,8 +95,7 @@ static bool starts_later(struct application *app, const struct declaration *d)
     struct diag ignored;
 
     return d->starts_now &&
-           registry_read(app->db, app->catalog, &name, &row, &ignored) ==
-               STATUS_OK &&
+           registry_read(app->db, &name, &row, &ignored) == STATUS_OK &&
            !row.exists;
 }
 

@@ -20,8 +20,8 @@ enum status dev_change_open(struct dev_change *change, struct application *app,
     *change = (struct dev_change){.app = app, .screen = screen};
     change->list = script_declarations(app->script, &change->count);
     change->rebuilt = arena_alloc_zero(&change->arena, change->count + 1);
-    status = state_table_open(&change->state, app->db, app->catalog,
-                              &app->settings->names, diag);
+    status = state_table_open(&change->state, app->db, &app->settings->names,
+                              diag);
     if (status == STATUS_OK)
         status = state_table_get(&change->state, DEV_STATE, "", "mode",
                                  &change->arena, &mode, diag);
@@ -89,8 +89,7 @@ enum status dev_change_unsubscribe(struct dev_change *change,
                                    bool *existed, struct diag *diag)
 {
     struct consumer_row row = {.exists = false};
-    enum status status = registry_read(change->app->db, change->app->catalog,
-                                       name, &row, diag);
+    enum status status = registry_read(change->app->db, name, &row, diag);
     const char *const *args = DEV_ARGS("consumer", name->name, "force", "true");
 
     *existed = row.exists;
@@ -112,8 +111,5 @@ enum status dev_change_unsubscribe(struct dev_change *change,
 enum status dev_change_commit(struct dev_change *change, enum status status,
                               struct diag *diag)
 {
-    if (status == STATUS_OK)
-        status = db_commit(change->app->db, NULL, diag);
-    db_rollback(change->app->db);
-    return status;
+    return db_end(change->app->db, status, diag);
 }

@@ -79,7 +79,7 @@ static enum status list_tables(struct db *db, struct tables *tables,
                              : catalog_raw(db_dialect(db), SQL_COPY_TABLES),
         DB_HOST);
 
-    return db_rows_each(db, &sql, NULL, 0,
+    return db_rows_each(db, DB_BIND(&sql),
                         objects.data != NULL ? take_object : take_table, tables,
                         diag);
 }
@@ -99,10 +99,7 @@ enum status dev_database_change(struct db *db, struct text sql,
 
     if (status == STATUS_OK)
         status = db_script(db, sql, DB_HOST, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 static enum status take_text(void *out, struct db_rows *row, struct diag *diag)
@@ -117,10 +114,9 @@ static enum status drop_table(struct db *db, struct text table,
 {
     const struct db_sql sql = db_sql_make(
         catalog_raw(db_dialect(db), SQL_TABLE_DROP), DB_HOST);
-    const struct db_value name = db_text_value(table);
     struct buffer drop = BUFFER_EMPTY;
-    enum status status = db_rows_each(db, &sql, &name, 1, take_text, &drop,
-                                      diag);
+    enum status status = db_rows_each(db, DB_BIND(&sql, db_text_value(table)),
+                                      take_text, &drop, diag);
 
     if (status == STATUS_OK)
         status = dev_database_change(db, buffer_text(&drop), diag);
@@ -164,13 +160,13 @@ enum status dev_database_drop_object(struct db *db, const char *kind,
 {
     const struct db_sql find = db_sql_make(
         catalog_raw(db_dialect(db), SQL_SCHEMA_TABLE), DB_HOST);
-    const struct db_value param = db_string(name);
     struct buffer sql = BUFFER_EMPTY;
     int64_t one;
     bool exists = true;
     enum status status = (db_abilities(db) & DB_CAN_MANY_HOSTS) != 0
-                             ? db_query_int64(db, &find, &param, 1, &one,
-                                              &exists, diag)
+                             ? db_query_int64(db,
+                                              DB_BIND(&find, db_string(name)),
+                                              &one, &exists, diag)
                              : STATUS_OK;
 
     if (status != STATUS_OK || !exists)
@@ -221,8 +217,7 @@ enum status dev_database_check_unused(const struct settings *settings,
     if (application_open(settings, APPLICATION_READ_ONLY, &app, diag) !=
         STATUS_OK)
         return STATUS_OK;
-    status = db_rows_each(app.db, catalog_sql(app.catalog, SQL_STATUS_OWNERS),
-                          NULL, 0, refuse_other, &own, diag);
+    status = db_rows_each(app.db, SQL(STATUS_OWNERS), refuse_other, &own, diag);
     application_close(&app);
     return status == STATUS_BUSY ? status : STATUS_OK;
 }

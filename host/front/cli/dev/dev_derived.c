@@ -277,9 +277,8 @@ enum status dev_derived_clear(struct dev_change *change, const char *projection,
 
     buffer_printf(&topic, TOPIC_READ_MODEL "%s", projection);
     if (status == STATUS_OK)
-        status = db_execute(
-            app->db, catalog_sql(app->catalog, SQL_EPOCHS_CLEAR),
-            (struct db_value[]){db_string(projection)}, 1, NULL, diag);
+        status = db_execute(app->db, SQL(EPOCHS_CLEAR, db_string(projection)),
+                            NULL, diag);
     for (int64_t deleted = 1; status == STATUS_OK && deleted > 0;) {
         status = event_page_read(topics_find(&app->topics, topic.data), app->db,
                                  &(struct event_filter){.ntypes = 0}, &range,
@@ -288,11 +287,10 @@ enum status dev_derived_clear(struct dev_change *change, const char *projection,
             break;
         for (size_t i = 0; i < page.count; i++)
             positions[i] = page.messages[i].position;
-        status = db_execute(
-            app->db, catalog_sql(app->catalog, SQL_COMPACTION_DELETE),
-            (struct db_value[]){db_string(projection),
-                                db_integers(positions, page.count)},
-            2, &deleted, diag);
+        status = db_execute(app->db,
+                            SQL(COMPACTION_DELETE, db_string(projection),
+                                db_integers(positions, page.count)),
+                            &deleted, diag);
     }
     buffer_free(&topic);
     event_page_free(&page);

@@ -21,15 +21,14 @@ static enum status subscribe_at(struct dev_change *change,
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = registry_subscribe(app->db, app->catalog, &name, topic,
+        status = registry_subscribe(app->db, &name, topic,
                                     app->settings->partitions, &app->ids,
                                     clock_now(&app->clock), &row, diag);
     if (status == STATUS_OK)
-        status = db_execute(
-            app->db, catalog_sql(app->catalog, SQL_CHECKPOINT_SEEK),
-            (struct db_value[]){db_string(row.id), db_string(topic),
-                                db_integer(position)},
-            3, NULL, diag);
+        status = db_execute(app->db,
+                            SQL(CHECKPOINT_SEEK, db_string(row.id),
+                                db_string(topic), db_integer(position)),
+                            NULL, diag);
     return dev_change_commit(change, status, diag);
 }
 
@@ -39,8 +38,8 @@ static enum status skip_to_end(struct dev_change *change,
 {
     struct application *app = change->app;
     int64_t end;
-    enum status status = topic_mark_poll(&app->topics, app->db, app->catalog,
-                                         topic, &end, diag);
+    enum status status = topic_mark_poll(&app->topics, app->db, topic, &end,
+                                         diag);
 
     return status == STATUS_OK ? subscribe_at(change, d, topic, end, diag)
                                : status;
@@ -57,7 +56,7 @@ static enum status hold(struct dev_change *change, const struct declaration *d,
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = registry_subscribe(app->db, app->catalog, &name, topic,
+        status = registry_subscribe(app->db, &name, topic,
                                     app->settings->partitions, &app->ids,
                                     clock_now(&app->clock), &row, diag);
     if (status == STATUS_OK)
@@ -68,8 +67,7 @@ static enum status hold(struct dev_change *change, const struct declaration *d,
                                  row.state == CONSUMER_PAUSED ? "" : RESUMES,
                                  diag);
     if (status == STATUS_OK)
-        status = registry_set_state(app->db, app->catalog, &row,
-                                    CONSUMER_PAUSED, HALT_NONE,
+        status = registry_set_state(app->db, &row, CONSUMER_PAUSED, HALT_NONE,
                                     clock_now(&app->clock), diag);
     return dev_change_commit(change, status, diag);
 }
@@ -86,8 +84,8 @@ static enum status start_source(struct dev_change *change,
 
     checkpoints_init(&checkpoints, app->settings->partitions);
     if (row->exists && !dev_change_replaces(change, topic))
-        status = checkpoint_read(app->db, app->catalog, row->id, topic,
-                                 &checkpoints, &lock, diag);
+        status = checkpoint_read(app->db, row->id, topic, &checkpoints, &lock,
+                                 diag);
     checkpoints_free(&checkpoints);
     if (status != STATUS_REFUSED)
         return status;
@@ -108,7 +106,7 @@ static enum status start(struct dev_change *change, const struct declaration *d,
          status == STATUS_OK && !row.exists && i-- > 0;) {
         stored.name = i > 0 ? d->renamed_from[i - 1].data : d->name;
         status = registry_read(
-            change->app->db, change->app->catalog,
+            change->app->db,
             &(struct consumer_name){declaration_consumer_type(d), stored.name},
             &row, diag);
     }

@@ -86,9 +86,8 @@ static enum status forget_removed(struct dev_change *change,
 {
     struct application *app = change->app;
     struct registered all = {.arena = &change->arena};
-    enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_STATUS_CONSUMERS), NULL, 0,
-        take_consumer, &all, diag);
+    enum status status = db_rows_each(app->db, SQL(STATUS_CONSUMERS),
+                                      take_consumer, &all, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < all.count; i++)
         if (!continues(change, plan, &all.names[i]))
@@ -114,12 +113,10 @@ static enum status free_names(struct dev_change *change,
                                      &change->arena);
         const char *successor;
 
-        status = former_read(app->db, app->catalog, name, &change->arena,
-                             &successor, diag);
+        status = former_read(app->db, name, &change->arena, &successor, diag);
         if (status == STATUS_OK && successor != NULL &&
             (projects || !plan_has(plan, CHANGE_RENAMED, d->name)))
-            status = former_write(app->db, app->catalog, name,
-                                  projects ? name : NULL, diag);
+            status = former_write(app->db, name, projects ? name : NULL, diag);
     }
     return dev_change_commit(change, status, diag);
 }
@@ -140,7 +137,7 @@ static enum status forget_sources(struct dev_change *change, struct diag *diag)
                                     &(struct source_stored){.mark = 0}, diag);
         if (status == STATUS_OK)
             status = source_store_write_notes(
-                app->db, app->catalog, &app->settings->names, topic.data,
+                app->db, &app->settings->names, topic.data,
                 &(struct source_notes){.lineage = 0}, diag);
     }
     buffer_free(&topic);

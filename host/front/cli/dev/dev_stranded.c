@@ -44,7 +44,7 @@ static enum status delete_page(struct ids *ids, struct diag *diag)
 
     for (size_t i = 0; i < ids->count; i++)
         sagas[i].saga_id = text_of(ids->items[i]);
-    saga_instances_init(&instances, ids->type, names, app->catalog);
+    saga_instances_init(&instances, ids->type, names);
     status = saga_instances_load(&instances, app->db, sagas, ids->count, arena,
                                  diag);
     for (size_t i = 0; status == STATUS_OK && i < ids->count; i++)
@@ -53,7 +53,7 @@ static enum status delete_page(struct ids *ids, struct diag *diag)
                 sagas[i].id, ids->type, sagas[i].saga_id, sagas[i].version};
     ids->count = count;
     ids->deleted += (int64_t)count;
-    return count > 0 ? saga_delete_rows(app->db, app->catalog, names,
+    return count > 0 ? saga_delete_rows(app->db, names,
                                         names_saga_table(names, ids->type),
                                         rows, count, arena, diag)
                      : status;
@@ -95,7 +95,7 @@ static enum status find_any(struct ids *ids, const void *arg, struct diag *diag)
     struct application *app = ids->change->app;
     struct saga_list list = {.count = 0};
     enum status status = saga_list_read(
-        app->db, app->catalog, &(struct saga_filter){.type = ids->type}, PAGE,
+        app->db, &(struct saga_filter){.type = ids->type}, PAGE,
         &ids->change->arena, &list, diag);
 
     (void)arg;
@@ -108,10 +108,8 @@ static enum status find_by_deadline(struct ids *ids, const void *name,
                                     struct diag *diag)
 {
     struct application *app = ids->change->app;
-    const struct operate_env env = {.db = app->db,
-                                    .catalog = app->catalog,
-                                    .names = &app->settings->names,
-                                    .clock = &app->clock};
+    const struct operate_env env = {
+        .db = app->db, .names = &app->settings->names, .clock = &app->clock};
     struct deadline_list list = {.count = 0};
     enum status status = operate_deadlines_list(
         &env, &(struct deadline_filter){.type = ids->type, .name = name}, PAGE,
@@ -133,8 +131,8 @@ static enum status find_by_step(struct ids *ids, const void *declaration,
     enum status status;
 
     stored.name = ids->type;
-    status = saga_declared_needs(app->db, app->catalog, &stored,
-                                 &ids->change->arena, &needs, &count, diag);
+    status = saga_declared_needs(app->db, &stored, &ids->change->arena, &needs,
+                                 &count, diag);
     if (status == STATUS_OK && count > 0)
         add(ids, needs->example);
     return status;

@@ -350,8 +350,8 @@ enum status dev_trace_follow(struct dev_trace *trace, struct application *app,
         struct event_range range = {trace->after[i], 0, DEV_SCREEN_BLOCKS,
                                     PAGE_BYTES};
 
-        status = topic_mark_poll(&app->topics, app->db, app->catalog,
-                                 topic_name(topic), &range.upto, diag);
+        status = topic_mark_poll(&app->topics, app->db, topic_name(topic),
+                                 &range.upto, diag);
         if (status == STATUS_OK && !skips && range.upto > range.after)
             status = show_range(trace->screen, app->db, topic, &range, diag);
         if (status == STATUS_OK)

@@ -32,10 +32,8 @@ static enum status append_once(struct event_store *store, struct db *db,
         status = append_next(&call, &done, diag);
     /* This shares the round trip that reads the ends of the streams. */
     if (status == STATUS_OK && call.nnew > 0 && options->counter_locked)
-        status = db_queue_query(
-            db,
-            catalog_sql(store->topic.catalog, SQL_SCHEMA_EVENT_COUNTER_READ),
-            NULL, 0, db_queue_query_int64, &call.counter, -1, diag);
+        status = db_queue_query(db, SQL(SCHEMA_EVENT_COUNTER_READ),
+                                db_queue_query_int64, &call.counter, -1, diag);
     if (status == STATUS_OK && call.nnew > 0 && !done)
         status = append_stream_number(&call, diag);
     if (status == STATUS_OK && !done)

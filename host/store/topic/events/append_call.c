@@ -111,8 +111,7 @@ static enum status check_mark(struct append_call *call, struct diag *diag)
 
     if (topic->mark_checked)
         return STATUS_OK;
-    status = high_water_mark_read(call->db, topic->catalog, topic_name(topic),
-                                  &mark, diag);
+    status = high_water_mark_read(call->db, topic_name(topic), &mark, diag);
     if (status == STATUS_OK)
         status = high_water_mark_check(topic_name(topic), &mark, diag);
     topic->mark_checked = status == STATUS_OK;
@@ -130,9 +129,8 @@ static enum status advance_counter(struct append_call *call, struct diag *diag)
     for (size_t i = 0; i < call->count; i++)
         if (append_is_new(&call->items[i]))
             call->results[i].position = ++call->counter;
-    return db_queue(
-        call->db, catalog_sql(call->topic->catalog, SQL_APPEND_COUNTER_ADVANCE),
-        params, 2, 1, -1, diag);
+    return db_queue(call->db, DB_BIND_ALL(SQL_APPEND_COUNTER_ADVANCE, params),
+                    1, -1, diag);
 }
 
 enum status append_call_draw(struct append_call *call, struct diag *diag)
@@ -142,7 +140,8 @@ enum status append_call_draw(struct append_call *call, struct diag *diag)
     enum status status = db_yield_counter(call->db, false, diag);
 
     if (status == STATUS_OK)
-        status = db_query(call->db, &call->topic->positions, params, 1, &rows,
+        status = db_query(call->db,
+                          DB_BIND_ALL(&call->topic->positions, params), &rows,
                           diag);
     if (status != STATUS_OK)
         return status;
@@ -282,7 +281,7 @@ static enum status insert_all(struct append_call *call, struct diag *diag)
     enum status status = append_call_queue(call, diag);
 
     if (status == STATUS_OK && call->options->notify)
-        status = notify_send(call->db, call->topic->catalog, diag);
+        status = notify_send(call->db, diag);
     if (status != STATUS_OK)
         return status;
     status = db_flush(call->db, NULL, diag);

@@ -80,12 +80,11 @@ static enum status insert(struct append_call *call,
     enum status status;
 
     result->sequence = -1;
-    status = db_queue_query(call->db, &sql->next, stream,
-                            sizeof(stream) / sizeof(*stream), take_result,
-                            result, -1, diag);
+    status = db_queue_query(call->db, DB_BIND_ALL(&sql->next, stream),
+                            take_result, result, -1, diag);
     if (status == STATUS_OK)
-        status = db_execute(call->db, &sql->insert, params,
-                            sizeof(params) / sizeof(*params), NULL, diag);
+        status = db_execute(call->db, DB_BIND_ALL(&sql->insert, params), NULL,
+                            diag);
     *added = result->sequence >= 0;
     if (status == STATUS_OK && !*added && index > 0)
         return diag_set(diag, STATUS_CONFLICT,
@@ -111,6 +110,6 @@ enum status append_next(struct append_call *call, bool *done, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && *done && i < call->count; i++)
         status = insert(call, sql, i, done, diag);
     if (status == STATUS_OK && *done && call->options->notify)
-        status = notify_send(call->db, call->topic->catalog, diag);
+        status = notify_send(call->db, diag);
     return status;
 }

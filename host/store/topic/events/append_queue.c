@@ -38,8 +38,8 @@ static enum status queue_statement(struct append_call *call,
                                  &sql->check_text, &sql->check, diag);
     if (status != STATUS_OK)
         return status;
-    return db_queue_query(call->db, &sql->check, params, nparams, fn, arg, -1,
-                          diag);
+    return db_queue_query(call->db, DB_BIND_N(&sql->check, params, nparams), fn,
+                          arg, -1, diag);
 }
 
 static enum status take_position(void *arg, struct db_rows *row,
@@ -162,7 +162,7 @@ enum status append_queue(struct event_store *store, struct db *db,
                      ? queue_with_sequence(&call, positions, diag)
                      : queue_with_counter(&call, diag);
     if (status == STATUS_OK && options->notify)
-        status = notify_send(db, store->topic.catalog, diag);
+        status = notify_send(db, diag);
     store->topic.appended |= status == STATUS_OK;
     return status;
 }

@@ -120,7 +120,8 @@ static enum status read_ends(struct append_call *call, size_t first,
     }
     params[0] = db_text_value(type);
     params[1] = db_texts(ids, count);
-    status = db_query(call->db, &call->store->streams[table].sql, params, 2,
+    status = db_query(call->db,
+                      DB_BIND_N(&call->store->streams[table].sql, params, 2),
                       &rows, diag);
     if (status != STATUS_OK)
         return status;
@@ -199,9 +200,8 @@ static enum status check_closing(struct append_call *call, size_t index,
     if (!was_closed && !stream->closed)
         return STATUS_OK;
     if (!text_equal(call->asked_type, stream->aggregate_type)) {
-        enum status status = closed_streams_is_closable(call->store, call->db,
-                                                        stream->aggregate_type,
-                                                        &call->closable, diag);
+        enum status status = closed_streams_is_closable(
+            call->db, stream->aggregate_type, &call->closable, diag);
 
         if (status != STATUS_OK)
             return status;
@@ -267,9 +267,8 @@ enum status append_stream_confirm(struct append_call *call, struct diag *diag)
 {
     int64_t *written, through = 0;
     bool used;
-    enum status status = db_query_int64(
-        call->db, catalog_sql(call->topic->catalog, SQL_ARCHIVE_MARK), NULL, 0,
-        &through, &used, diag);
+    enum status status = db_query_int64(call->db, SQL(ARCHIVE_MARK), &through,
+                                        &used, diag);
 
     if (status != STATUS_OK || through == 0)
         return status;

@@ -134,9 +134,8 @@ enum status archived_events_find(struct event_store *store, struct db *db,
     struct finding finding = {events, fn, arg};
     int64_t through = 0;
     bool used;
-    enum status status = db_query_int64(
-        db, catalog_sql(store->topic.catalog, SQL_ARCHIVE_MARK), NULL, 0,
-        &through, &used, diag);
+    enum status status = db_query_int64(db, SQL(ARCHIVE_MARK), &through, &used,
+                                        diag);
 
     if (status != STATUS_OK || through == 0)
         return status;
@@ -314,9 +313,7 @@ enum status archived_events_insert(struct event_store *store, struct db *db,
         row[EVENT_SEQUENCE] = db_integer(e->sequence);
     }
     if (event_tags_by_trigger(db))
-        status = db_queue(
-            db, catalog_sql(store->topic.catalog, SQL_ARCHIVE_RESTORING), NULL,
-            0, DB_ANY_ROWS, -1, diag);
+        status = db_write(db, SQL(ARCHIVE_RESTORING), diag);
     return status == STATUS_OK
                ? write_rows(db, DB_INSERT, &events_of(store, events)->rows,
                             rows, count, diag)

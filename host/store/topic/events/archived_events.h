@@ -6,7 +6,7 @@
 #ifndef HOST_STORE_TOPIC_EVENTS_ARCHIVED_EVENTS_H
 #define HOST_STORE_TOPIC_EVENTS_ARCHIVED_EVENTS_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "store/topic/events/append.h"
 #include "store/topic/message.h"
 

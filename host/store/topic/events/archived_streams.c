@@ -30,21 +30,17 @@ enum status archived_streams_read(struct archived_streams *a, struct diag *diag)
 {
     enum status status;
 
-    *a = (struct archived_streams){
-        .db = a->db, .catalog = a->catalog, .arena = a->arena};
-    status = db_query_int64(a->db, catalog_sql(a->catalog, SQL_ARCHIVE_MARK),
-                            NULL, 0, &a->through, &a->used, diag);
+    *a = (struct archived_streams){.db = a->db, .arena = a->arena};
+    status = db_query_int64(a->db, SQL(ARCHIVE_MARK), &a->through, &a->used,
+                            diag);
     if (status != STATUS_OK || a->through == 0)
         return status;
-    return db_rows_each(a->db, catalog_sql(a->catalog, SQL_ARCHIVED_TYPES),
-                        NULL, 0, take_type, a, diag);
+    return db_rows_each(a->db, SQL(ARCHIVED_TYPES), take_type, a, diag);
 }
 
-enum status archived_streams_hold(struct db *db, const struct catalog *catalog,
-                                  struct diag *diag)
+enum status archived_streams_hold(struct db *db, struct diag *diag)
 {
-    return db_queue(db, catalog_sql(catalog, SQL_ARCHIVE_GATE_PASS), NULL, 0,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db, SQL(ARCHIVE_GATE_PASS), diag);
 }
 
 void archived_streams_list(struct buffer *files, const char *file)
@@ -121,8 +117,8 @@ enum status archived_streams_of_ids(const struct archived_streams *a,
             (void)map_put(&asked, type, 0, &added);
         if (added)
             status = db_rows_each(a->db,
-                                  catalog_sql(a->catalog, SQL_ARCHIVED_AMONG),
-                                  params, 2, take_file, files, diag);
+                                  DB_BIND_ALL(SQL_ARCHIVED_AMONG, params),
+                                  take_file, files, diag);
     }
     map_free(&asked);
     return status;
@@ -167,9 +163,9 @@ static enum status flag_archived(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-static enum status skip_type(struct db *db, const struct catalog *catalog,
-                             struct text type, struct skipping *s,
-                             struct event_page *page, struct diag *diag)
+static enum status skip_type(struct db *db, struct text type,
+                             struct skipping *s, struct event_page *page,
+                             struct diag *diag)
 {
     struct db_value params[] = {db_text_value(type), db_null()};
     size_t kept = 0;
@@ -186,8 +182,8 @@ static enum status skip_type(struct db *db, const struct catalog *catalog,
                            (int64_t)s->places.count, &added)] = m->aggregate_id;
     }
     params[1] = db_texts(s->ids, s->places.count);
-    status = db_rows_each(db, catalog_sql(catalog, SQL_ARCHIVED_AMONG), params,
-                          2, flag_archived, s, diag);
+    status = db_rows_each(db, DB_BIND_ALL(SQL_ARCHIVED_AMONG, params),
+                          flag_archived, s, diag);
     for (size_t i = 0; i < page->count; i++) {
         const struct message *m = &page->messages[i];
 
@@ -199,9 +195,8 @@ static enum status skip_type(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status archived_streams_skip(struct db *db, const struct catalog *catalog,
-                                  int64_t through, struct event_page *page,
-                                  struct diag *diag)
+enum status archived_streams_skip(struct db *db, int64_t through,
+                                  struct event_page *page, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     struct skipping s = {.places = MAP_EMPTY};
@@ -223,7 +218,7 @@ enum status archived_streams_skip(struct db *db, const struct catalog *catalog,
         types[ntypes++] = page->messages[i].aggregate_type;
     }
     for (size_t i = 0; status == STATUS_OK && i < ntypes; i++)
-        status = skip_type(db, catalog, types[i], &s, page, diag);
+        status = skip_type(db, types[i], &s, page, diag);
     map_free(&s.places);
     arena_free(&arena);
     return status;

@@ -6,7 +6,7 @@
 #ifndef HOST_STORE_TOPIC_EVENTS_ARCHIVED_STREAMS_H
 #define HOST_STORE_TOPIC_EVENTS_ARCHIVED_STREAMS_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "store/topic/event_page.h"
 
 /** The row of HIGH_WATER_MARK_STORE whose start is the last archived position.
@@ -29,7 +29,6 @@ struct archived_type {
 /** Set the first three members, and zero the rest. */
 struct archived_streams {
     struct db *db;
-    const struct catalog *catalog;
     struct arena *arena;
     bool used;       /* an archive was begun at some time */
     int64_t through; /* the last archived position; 0: none */
@@ -43,8 +42,7 @@ enum status archived_streams_read(struct archived_streams *archived,
 
 /** Queues a lock that keeps the state unchanged until the end of the caller's
  * write transaction. */
-enum status archived_streams_hold(struct db *db, const struct catalog *catalog,
-                                  struct diag *diag) MUST_CHECK;
+enum status archived_streams_hold(struct db *db, struct diag *diag) MUST_CHECK;
 
 /** Adds a file to a list of names, unless the list has it. */
 void archived_streams_list(struct buffer *files, const char *file);
@@ -70,8 +68,8 @@ enum status archived_streams_refuse(const struct buffer *files,
     PRINTF_LIKE(3, 4);
 
 /** Removes the remaining events of archived streams from a page. */
-enum status archived_streams_skip(struct db *db, const struct catalog *catalog,
-                                  int64_t through, struct event_page *page,
+enum status archived_streams_skip(struct db *db, int64_t through,
+                                  struct event_page *page,
                                   struct diag *diag) MUST_CHECK;
 
 #endif

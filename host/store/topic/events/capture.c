@@ -36,14 +36,14 @@ static const struct topic_kind capture_kind = {
 };
 
 enum status capture_open(const char *dialect, const struct names *names,
-                         const struct catalog *catalog, int partitions,
-                         struct capture **capture, struct diag *diag)
+                         int partitions, struct capture **capture,
+                         struct diag *diag)
 {
     struct capture *opened = mem_alloc(sizeof(*opened));
     enum status status;
 
     topic_add_tables(&opened->topic, &capture_kind, names, 1);
-    status = topic_open(&opened->topic, &capture_kind, dialect, names, catalog,
+    status = topic_open(&opened->topic, &capture_kind, dialect, names,
                         partitions, diag);
     if (status != STATUS_OK) {
         capture_close(opened);

@@ -12,8 +12,7 @@
 struct capture; /* store/topic/events/capture.c */
 
 enum status capture_open(const char *dialect, const struct names *names,
-                         const struct catalog *catalog, int partitions,
-                         struct capture **capture,
+                         int partitions, struct capture **capture,
                          struct diag *diag) MUST_CHECK;
 /** NULL is allowed. */
 void capture_close(struct capture *capture);

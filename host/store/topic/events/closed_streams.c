@@ -16,8 +16,7 @@ static enum status note_row(void *arg, struct db_rows *row, struct diag *diag)
 
 /* No type is closable below SCHEMA_VERSION_CLOSING. From that version on, the
  * denial in `diag` is returned. */
-static enum status excuse_denial(struct event_store *store, struct db *db,
-                                 struct diag *diag)
+static enum status excuse_denial(struct db *db, struct diag *diag)
 {
     const struct diag denial = *diag;
     int64_t version = 0;
@@ -25,16 +24,15 @@ static enum status excuse_denial(struct event_store *store, struct db *db,
     enum status status = db_rollback_to(db, diag);
 
     if (status == STATUS_OK)
-        status = db_query_int64(
-            db, catalog_sql(store->topic.catalog, SQL_SCHEMA_VERSION_READ),
-            NULL, 0, &version, &found, diag);
+        status = db_query_int64(db, SQL(SCHEMA_VERSION_READ), &version, &found,
+                                diag);
     if (status != STATUS_OK || version < SCHEMA_VERSION_CLOSING)
         return status;
     *diag = denial;
     return STATUS_PERMANENT;
 }
 
-enum status closed_streams_is_closable(struct event_store *store, struct db *db,
+enum status closed_streams_is_closable(struct db *db,
                                        struct text aggregate_type,
                                        bool *closable, struct diag *diag)
 {
@@ -46,11 +44,11 @@ enum status closed_streams_is_closable(struct event_store *store, struct db *db,
     *closable = false;
     if (status != STATUS_OK)
         return status;
-    status = db_rows_each(db, catalog_sql(store->topic.catalog, SQL_STATE_GET),
-                          params, 3, note_row, closable, diag);
+    status = db_rows_each(db, DB_BIND_ALL(SQL_STATE_GET, params), note_row,
+                          closable, diag);
     /* The table is optional. */
     if (status == STATUS_PERMANENT)
-        return diag->denied ? excuse_denial(store, db, diag)
+        return diag->denied ? excuse_denial(db, diag)
                             : db_rollback_to(db, diag);
     return status == STATUS_OK ? db_release(db, diag) : status;
 }
@@ -71,7 +69,7 @@ enum status closed_streams_allow(struct event_store *store,
             topic_table_of(&store->topic, text_of(aggregate_type)),
             SQL_CLOSED_STREAMS_FILL, &text, &sql, diag);
     if (status == STATUS_OK)
-        status = db_execute(state->db, &sql, &type, 1, NULL, diag);
+        status = db_execute(state->db, DB_BIND(&sql, type), NULL, diag);
     buffer_free(&text);
     return status;
 }

@@ -16,7 +16,7 @@
 /** Whether the type is stored as closable. It needs a transaction. Returns
  * PERMANENT if some type is closable and the user may not read MOONTIDE_STATE.
  */
-enum status closed_streams_is_closable(struct event_store *store, struct db *db,
+enum status closed_streams_is_closable(struct db *db,
                                        struct text aggregate_type,
                                        bool *closable,
                                        struct diag *diag) MUST_CHECK;

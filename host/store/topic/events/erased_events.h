@@ -4,7 +4,7 @@
 #ifndef HOST_STORE_TOPIC_EVENTS_ERASED_EVENTS_H
 #define HOST_STORE_TOPIC_EVENTS_ERASED_EVENTS_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 
 /** Sets erased[i] if the event ids[i] was erased. The ids are distinct UUIDs in
  * text form. If the optional table is missing or may not be read, no event

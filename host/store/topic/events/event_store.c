@@ -63,8 +63,8 @@ static void add_own_tables(struct event_store *store, const struct names *names)
 }
 
 enum status event_store_open(const char *dialect, const struct names *names,
-                             const struct catalog *catalog, int partitions,
-                             struct event_store **store, struct diag *diag)
+                             int partitions, struct event_store **store,
+                             struct diag *diag)
 {
     struct event_store *opened = mem_alloc(sizeof(*opened));
     struct topic *topic = &opened->topic;
@@ -73,8 +73,8 @@ enum status event_store_open(const char *dialect, const struct names *names,
     topic_add_tables(topic, &event_store_kind, names, names->naggregates + 1);
     add_own_tables(opened, names);
     opened->streams = mem_alloc(topic->ntables * sizeof(*opened->streams));
-    status = topic_open(topic, &event_store_kind, dialect, names, catalog,
-                        partitions, diag);
+    status = topic_open(topic, &event_store_kind, dialect, names, partitions,
+                        diag);
     for (size_t t = 0; t < topic->ntables && status == STATUS_OK; t++) {
         struct stream_sql *streams = &opened->streams[t];
 

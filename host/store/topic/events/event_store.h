@@ -7,15 +7,14 @@
 #ifndef HOST_STORE_TOPIC_EVENTS_EVENT_STORE_H
 #define HOST_STORE_TOPIC_EVENTS_EVENT_STORE_H
 
-#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "store/schema/names.h"
 #include "store/topic/topic.h"
 
 struct event_store; /* store/topic/events/event_store.c */
 
 enum status event_store_open(const char *dialect, const struct names *names,
-                             const struct catalog *catalog, int partitions,
-                             struct event_store **store,
+                             int partitions, struct event_store **store,
                              struct diag *diag) MUST_CHECK;
 /** NULL is allowed. */
 void event_store_close(struct event_store *store);

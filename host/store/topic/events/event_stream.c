@@ -40,8 +40,8 @@ enum status event_stream_read(struct event_store *store, struct db *db,
     enum status status;
 
     reading.messages = arena_alloc(arena, limit * sizeof(*reading.messages));
-    status = db_rows_each(db, &store->streams[table].read, params, 4, take_row,
-                          &reading, diag);
+    status = db_rows_each(db, DB_BIND_ALL(&store->streams[table].read, params),
+                          take_row, &reading, diag);
     *messages = reading.messages;
     *count = reading.count;
     return status;
@@ -125,10 +125,12 @@ enum status event_stream_read_short(struct event_store *store, struct db *db,
     for (size_t i = 0; i < count; i++)
         ids[i] = streams[i].id;
     params[1] = db_texts(ids, count);
-    status = db_rows_each(db, &sql->sql, params, 2, take_end, &s, diag);
+    status = db_rows_each(db, DB_BIND_ALL(&sql->sql, params), take_end, &s,
+                          diag);
     params[1] = db_texts(s.wanted, s.places.count);
     if (status == STATUS_OK && s.places.count > 0)
-        status = db_rows_each(db, &sql->many, params, 2, take_event, &s, diag);
+        status = db_rows_each(db, DB_BIND_ALL(&sql->many, params), take_event,
+                              &s, diag);
     map_free(&s.places);
     return status;
 }
@@ -175,7 +177,8 @@ static enum status read_by_arrays(struct event_store *store, struct db *db,
                                  &sql->tails_text, &sql->tails, diag);
     sql->tails.large = true;
     return status == STATUS_OK
-               ? db_rows_each(db, &sql->tails, params, 4, take_event, s, diag)
+               ? db_rows_each(db, DB_BIND_ALL(&sql->tails, params), take_event,
+                              s, diag)
                : status;
 }
 
@@ -223,13 +226,14 @@ enum status event_stream_read_rest(struct event_store *store, struct db *db,
     map_put(&s.places, stream->id, 0, &added);
     stream->whole = true;
     do {
-        const struct db_value params[] = {
-            db_text_value(aggregate_type), db_text_value(stream->id),
-            db_integer(stream->messages[stream->count - 1].sequence + 1),
-            db_integer((int64_t)limit)};
-
         before = stream->count;
-        status = db_rows_each(db, sql, params, 4, take_event, &s, diag);
+        status = db_rows_each(
+            db,
+            DB_BIND(
+                sql, db_text_value(aggregate_type), db_text_value(stream->id),
+                db_integer(stream->messages[stream->count - 1].sequence + 1),
+                db_integer((int64_t)limit)),
+            take_event, &s, diag);
         stream->whole &= status == STATUS_OK;
     } while (stream->whole && stream->count - before == limit);
     map_free(&s.places);
@@ -254,10 +258,11 @@ enum status event_stream_ends(struct event_store *store, struct db *db,
     for (size_t i = 0; i < count; i++)
         ends[i] = -1;
     return db_rows_each(
-        db, &store->streams[topic_table_of(&store->topic, aggregate_type)].sql,
-        (struct db_value[]){db_text_value(aggregate_type),
-                            db_texts(ids, count)},
-        2, take_last, ends, diag);
+        db,
+        DB_BIND(
+            &store->streams[topic_table_of(&store->topic, aggregate_type)].sql,
+            db_text_value(aggregate_type), db_texts(ids, count)),
+        take_last, ends, diag);
 }
 
 static enum status take_closing(void *arg, struct db_rows *row,
@@ -278,8 +283,9 @@ enum status event_stream_closings(struct event_store *store, struct db *db,
                                   bool *closed, struct diag *diag)
 {
     return db_rows_each(
-        db, &store->streams[topic_table_of(&store->topic, aggregate_type)].sql,
-        (struct db_value[]){db_text_value(aggregate_type),
-                            db_texts(ids, count)},
-        2, take_closing, closed, diag);
+        db,
+        DB_BIND(
+            &store->streams[topic_table_of(&store->topic, aggregate_type)].sql,
+            db_text_value(aggregate_type), db_texts(ids, count)),
+        take_closing, closed, diag);
 }

@@ -66,12 +66,6 @@ void event_tags_expect(struct event_store *store)
         store->tags = TAGS_UNKNOWN;
 }
 
-static const struct db_sql *sql_of(const struct event_store *store,
-                                   enum sql_statement statement)
-{
-    return catalog_sql(store->topic.catalog, statement);
-}
-
 size_t event_tags_tables(const struct event_store *store)
 {
     return store->topic.ntables;
@@ -84,8 +78,8 @@ enum status event_tags_trigger(struct event_store *store, struct db *db,
     const struct db_value name = db_string(store->topic.tables[table].name);
 
     *trigger = (struct tag_trigger){.table = store->topic.tables[table].name};
-    return db_query_int64(db, sql_of(store, SQL_TAG_TRIGGER_READ), &name, 1,
-                          &trigger->version, &trigger->exists, diag);
+    return db_query_int64(db, SQL(TAG_TRIGGER_READ, name), &trigger->version,
+                          &trigger->exists, diag);
 }
 
 static enum status queue_locks(struct append_call *call, struct diag *diag)
@@ -103,11 +97,11 @@ static enum status queue_locks(struct append_call *call, struct diag *diag)
         revisions[count] = call->events[i].revision;
         payloads[count++] = call->events[i].payload;
     }
-    return db_queue(call->db, sql_of(call->store, SQL_TAG_EVENTS_LOCK),
-                    (struct db_value[]){db_texts(types, count),
-                                        db_integers(revisions, count),
-                                        db_texts(payloads, count)},
-                    3, DB_ANY_ROWS, 0, diag);
+    return db_queue(call->db,
+                    SQL(TAG_EVENTS_LOCK, db_texts(types, count),
+                        db_integers(revisions, count),
+                        db_texts(payloads, count)),
+                    DB_ANY_ROWS, 0, diag);
 }
 
 enum status event_tags_lock_new(struct append_call *call, struct diag *diag)
@@ -133,14 +127,12 @@ enum status event_tags_lock_new(struct append_call *call, struct diag *diag)
     return store->tags == TAGS_WATCHED ? queue_locks(call, diag) : STATUS_OK;
 }
 
-static enum status set_trigger(struct event_store *store, struct db *db,
-                               const char *table, bool wanted,
+static enum status set_trigger(struct db *db, const char *table, bool wanted,
                                struct diag *diag)
 {
-    const struct db_value params[] = {db_string(table), db_boolean(wanted)};
-
-    return db_execute(db, sql_of(store, SQL_TAG_TRIGGER_SET), params, 2, NULL,
-                      diag);
+    return db_execute(
+        db, SQL(TAG_TRIGGER_SET, db_string(table), db_boolean(wanted)), NULL,
+        diag);
 }
 
 enum status event_tags_renew(struct event_store *store, struct db *db,
@@ -150,9 +142,9 @@ enum status event_tags_renew(struct event_store *store, struct db *db,
     enum status status = STATUS_OK;
 
     if (trigger->exists)
-        status = set_trigger(store, db, trigger->table, false, diag);
+        status = set_trigger(db, trigger->table, false, diag);
     if (status == STATUS_OK)
-        status = set_trigger(store, db, trigger->table, true, diag);
+        status = set_trigger(db, trigger->table, true, diag);
     return status == STATUS_OK
                ? event_tags_trigger(store, db, table, trigger, diag)
                : status;
@@ -170,7 +162,7 @@ enum status event_tags_unwatch(struct event_store *store, struct db *db,
 
         status = event_tags_trigger(store, db, t, &trigger, diag);
         if (status == STATUS_OK && trigger.exists)
-            status = set_trigger(store, db, trigger.table, false, diag);
+            status = set_trigger(db, trigger.table, false, diag);
     }
     return status;
 }
@@ -194,10 +186,10 @@ enum status event_tags_compare(struct event_store *store, struct db *db,
 
     for (size_t t = 0; t < count; t++)
         tables[t] = text_of(store->topic.tables[t].name);
-    status = db_queue(db, sql_of(store, SQL_TAG_TRIGGERS_SAME),
-                      (struct db_value[]){db_texts(tables, count),
-                                          db_integer(store->tag_triggers)},
-                      2, 1, 0, diag);
+    status = db_queue(db,
+                      SQL(TAG_TRIGGERS_SAME, db_texts(tables, count),
+                          db_integer(store->tag_triggers)),
+                      1, 0, diag);
     mem_free(tables);
     return status;
 }
@@ -210,39 +202,32 @@ static enum status drop_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status event_tags_lock_rules(struct event_store *store, struct db *db,
-                                  struct diag *diag)
+enum status event_tags_lock_rules(struct db *db, struct diag *diag)
 {
-    return db_queue_query(db, sql_of(store, SQL_TAG_RULES_LOCK), NULL, 0,
-                          drop_row, NULL, -1, diag);
+    return db_queue_query(db, SQL(TAG_RULES_LOCK), drop_row, NULL, -1, diag);
 }
 
-enum status event_tags_lock(struct event_store *store, struct db *db,
-                            const struct text *tags, size_t count, bool alone,
-                            struct diag *diag)
+enum status event_tags_lock(struct db *db, const struct text *tags,
+                            size_t count, bool alone, struct diag *diag)
 {
-    const struct db_value param = db_texts(tags, count);
-
     if (event_tags_by_trigger(db))
-        return db_queue(db,
-                        sql_of(store, alone ? SQL_TAG_HEADS_LOCK_ALONE
-                                            : SQL_TAG_HEADS_LOCK),
-                        &param, 1, DB_ANY_ROWS, 0, diag);
-    return db_queue_query(db, sql_of(store, SQL_TAG_APPENDS_LOCK), NULL, 0,
-                          drop_row, NULL, -1, diag);
+        return db_queue(
+            db,
+            DB_BIND(alone ? SQL_TAG_HEADS_LOCK_ALONE : SQL_TAG_HEADS_LOCK,
+                    db_texts(tags, count)),
+            DB_ANY_ROWS, 0, diag);
+    return db_queue_query(db, SQL(TAG_APPENDS_LOCK), drop_row, NULL, -1, diag);
 }
 
-enum status event_tags_decided(struct event_store *store, struct db *db,
-                               const struct text *tags, size_t count,
-                               int64_t position, struct diag *diag)
+enum status event_tags_decided(struct db *db, const struct text *tags,
+                               size_t count, int64_t position,
+                               struct diag *diag)
 {
-    const struct db_value params[] = {db_texts(tags, count),
-                                      db_integer(position)};
-
     if (!event_tags_by_trigger(db))
         return STATUS_OK;
-    return db_queue(db, sql_of(store, SQL_TAG_HEADS_DECIDED), params, 2,
-                    DB_ANY_ROWS, 0, diag);
+    return db_queue(
+        db, SQL(TAG_HEADS_DECIDED, db_texts(tags, count), db_integer(position)),
+        DB_ANY_ROWS, 0, diag);
 }
 
 static enum status take_last(void *arg, struct db_rows *row, struct diag *diag)
@@ -252,8 +237,8 @@ static enum status take_last(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status event_tags_sweep(struct event_store *store, struct db *db,
-                             char after[TAG_DIGEST_LEN + 1], struct diag *diag)
+enum status event_tags_sweep(struct db *db, char after[TAG_DIGEST_LEN + 1],
+                             struct diag *diag)
 {
     char last[TAG_DIGEST_LEN + 1] = "";
     struct high_water_mark mark;
@@ -261,19 +246,16 @@ enum status event_tags_sweep(struct event_store *store, struct db *db,
 
     if (!event_tags_by_trigger(db))
         return STATUS_OK;
-    status = high_water_mark_read(db, store->topic.catalog, TOPIC_EVENT_STORE,
-                                  &mark, diag);
+    status = high_water_mark_read(db, TOPIC_EVENT_STORE, &mark, diag);
     if (status == STATUS_OK)
         status = db_begin(db, diag);
     if (status == STATUS_OK)
-        status = db_rows_each(
-            db, sql_of(store, SQL_TAG_HEADS_SWEEP),
-            (struct db_value[]){db_string(after), db_integer(mark.mark),
-                                db_integer(SIZE(TAG_SWEEP_ROWS))},
-            3, take_last, last, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
+        status = db_rows_each(db,
+                              SQL(TAG_HEADS_SWEEP, db_string(after),
+                                  db_integer(mark.mark),
+                                  db_integer(SIZE(TAG_SWEEP_ROWS))),
+                              take_last, last, diag);
+    status = db_end(db, status, diag);
     if (status == STATUS_OK)
         memcpy(after, last, sizeof(last));
     return status;
@@ -286,25 +268,21 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status event_tags_page(struct event_store *store, struct db *db,
-                            struct text tag, int64_t after, size_t limit,
-                            struct tag_rows *rows, struct diag *diag)
+enum status event_tags_page(struct db *db, struct text tag, int64_t after,
+                            size_t limit, struct tag_rows *rows,
+                            struct diag *diag)
 {
-    const struct db_value params[] = {db_text_value(tag), db_integer(after),
-                                      db_integer((int64_t)limit)};
-
-    return db_rows_each(db, sql_of(store, SQL_TAG_PAGE), params, 3, take_row,
-                        rows, diag);
+    return db_rows_each(db,
+                        SQL(TAG_PAGE, db_text_value(tag), db_integer(after),
+                            db_integer((int64_t)limit)),
+                        take_row, rows, diag);
 }
 
-enum status event_tags_at(struct event_store *store, struct db *db,
-                          const int64_t *positions, size_t count,
+enum status event_tags_at(struct db *db, const int64_t *positions, size_t count,
                           struct tag_rows *rows, struct diag *diag)
 {
-    const struct db_value param = db_integers(positions, count);
-
-    return db_rows_each(db, sql_of(store, SQL_TAG_ROWS_AT), &param, 1, take_row,
-                        rows, diag);
+    return db_rows_each(db, SQL(TAG_ROWS_AT, db_integers(positions, count)),
+                        take_row, rows, diag);
 }
 
 enum status event_tags_write(struct event_store *store, struct db *db,
@@ -380,8 +358,8 @@ enum status event_tags_events(struct event_store *store, struct db *db,
     for (size_t t = 0; status == STATUS_OK && reading.count < npositions &&
                        t < store->topic.ntables;
          t++)
-        status = db_rows_each(db, &store->streams[t].at, &param, 1, take_event,
-                              &reading, diag);
+        status = db_rows_each(db, DB_BIND(&store->streams[t].at, param),
+                              take_event, &reading, diag);
     sort_events(&reading);
     *messages = reading.messages;
     *count = reading.count;
@@ -407,15 +385,14 @@ static enum status take_listed(void *arg, struct db_rows *row,
                : STATUS_OK;
 }
 
-enum status event_tags_all(struct event_store *store, struct db *db,
-                           const struct text *tags, size_t ntags,
+enum status event_tags_all(struct db *db, const struct text *tags, size_t ntags,
                            struct tag_rows *rows, struct message **messages,
                            size_t *count, struct diag *diag)
 {
-    const struct db_value param = db_texts(tags, ntags);
     struct listing listing = {rows, {.arena = rows->arena}};
-    enum status status = db_rows_each(db, sql_of(store, SQL_TAG_POSITIONS),
-                                      &param, 1, take_listed, &listing, diag);
+    enum status status = db_rows_each(db,
+                                      SQL(TAG_POSITIONS, db_texts(tags, ntags)),
+                                      take_listed, &listing, diag);
 
     if (listing.events.count < rows->count)
         listing.events = (struct reading){.count = 0};

@@ -81,44 +81,39 @@ enum status event_tags_compare(struct event_store *store, struct db *db,
 
 /** Queues a lock that excludes other programs that index or change the rules.
  */
-enum status event_tags_lock_rules(struct event_store *store, struct db *db,
-                                  struct diag *diag) MUST_CHECK;
+enum status event_tags_lock_rules(struct db *db, struct diag *diag) MUST_CHECK;
 
 /** Queues a lock that excludes appends with these tags until the transaction
  * ends, and with `alone` all other decisions. Without it, a wait for any later
  * lock soon fails with CONFLICT, and the caller should repeat the transaction
  * alone. */
-enum status event_tags_lock(struct event_store *store, struct db *db,
-                            const struct text *tags, size_t count, bool alone,
+enum status event_tags_lock(struct db *db, const struct text *tags,
+                            size_t count, bool alone,
                             struct diag *diag) MUST_CHECK;
 
 /** Deletes a page of the locks of tags without events, in its own transaction.
  * `after` is "" before the first page and after the last. */
-enum status event_tags_sweep(struct event_store *store, struct db *db,
-                             char after[TAG_DIGEST_LEN + 1],
+enum status event_tags_sweep(struct db *db, char after[TAG_DIGEST_LEN + 1],
                              struct diag *diag) MUST_CHECK;
 
 /** Records that decisions read these distinct, locked tags, and saw or wrote
  * `position`. Appends with a lower position then fail and are repeated. */
-enum status event_tags_decided(struct event_store *store, struct db *db,
-                               const struct text *tags, size_t count,
-                               int64_t position, struct diag *diag) MUST_CHECK;
+enum status event_tags_decided(struct db *db, const struct text *tags,
+                               size_t count, int64_t position,
+                               struct diag *diag) MUST_CHECK;
 
 /* These two add rows to `rows`: a page of one tag in position order, and all
  * rows of distinct positions. */
-enum status event_tags_page(struct event_store *store, struct db *db,
-                            struct text tag, int64_t after, size_t limit,
-                            struct tag_rows *rows,
+enum status event_tags_page(struct db *db, struct text tag, int64_t after,
+                            size_t limit, struct tag_rows *rows,
                             struct diag *diag) MUST_CHECK;
-enum status event_tags_at(struct event_store *store, struct db *db,
-                          const int64_t *positions, size_t count,
+enum status event_tags_at(struct db *db, const int64_t *positions, size_t count,
                           struct tag_rows *rows, struct diag *diag) MUST_CHECK;
 
 /** Fills the empty `rows` with all rows of distinct tags. If the database sends
  * all of their events along, *messages has them in position order, in the arena
  * of `rows`. Otherwise it is NULL. */
-enum status event_tags_all(struct event_store *store, struct db *db,
-                           const struct text *tags, size_t ntags,
+enum status event_tags_all(struct db *db, const struct text *tags, size_t ntags,
                            struct tag_rows *rows, struct message **messages,
                            size_t *count, struct diag *diag) MUST_CHECK;
 

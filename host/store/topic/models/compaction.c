@@ -44,9 +44,8 @@ static enum status take_topic(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status compaction_next(struct db *db, const struct catalog *catalog,
-                            struct compaction *compaction, bool *found,
-                            struct diag *diag)
+enum status compaction_next(struct db *db, struct compaction *compaction,
+                            bool *found, struct diag *diag)
 {
     struct buffer before = compaction->topic;
     const struct db_value param = db_text_value(
@@ -54,8 +53,8 @@ enum status compaction_next(struct db *db, const struct catalog *catalog,
     enum status status;
 
     compaction->topic = BUFFER_EMPTY;
-    status = db_rows_each(db, catalog_sql(catalog, SQL_COMPACTION_TOPIC),
-                          &param, 1, take_topic, compaction, diag);
+    status = db_rows_each(db, SQL(COMPACTION_TOPIC, param), take_topic,
+                          compaction, diag);
     *found = status == STATUS_OK && compaction->topic.len > 0;
     buffer_free(&before);
     return status;
@@ -108,22 +107,21 @@ static enum status take_tombstone(void *arg, struct db_rows *row,
 
 /* Finds the topic's next position, skipping the messages of other topics in one
  * step. */
-static enum status first_after(struct db *db, const struct catalog *catalog,
+static enum status first_after(struct db *db,
                                const struct compaction *compaction,
                                int64_t after, int64_t upto, int64_t *first,
                                bool *found, struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_text_value(buffer_text(&compaction->topic)), db_integer(after),
-        db_integer(upto)};
-
-    return db_query_int64(db, catalog_sql(catalog, SQL_COMPACTION_FIRST),
-                          params, 3, first, found, diag);
+    return db_query_int64(db,
+                          SQL(COMPACTION_FIRST,
+                              db_text_value(buffer_text(&compaction->topic)),
+                              db_integer(after), db_integer(upto)),
+                          first, found, diag);
 }
 
 /* Reads up to one batch of messages after `after`, and advances batch->through
  * past them and the gaps between them. */
-static enum status read_batch(struct db *db, const struct catalog *catalog,
+static enum status read_batch(struct db *db,
                               const struct compaction *compaction,
                               enum sql_statement statement, db_row_fn fn,
                               int64_t after, int64_t upto, struct batch *batch,
@@ -142,14 +140,12 @@ static enum status read_batch(struct db *db, const struct catalog *catalog,
 
     batch->positions = mem_alloc(limit * sizeof(*batch->positions));
     batch->through = after;
-    status = db_rows_each(db, catalog_sql(catalog, statement), params, 4, fn,
-                          batch, diag);
+    status = db_rows_each(db, DB_BIND_ALL(statement, params), fn, batch, diag);
     if (status != STATUS_OK || batch->ended || batch->rows == limit)
         return status;
     batch->through = end;
     if (batch->rows == 0 && end < upto) {
-        status = first_after(db, catalog, compaction, end, upto, &first, &found,
-                             diag);
+        status = first_after(db, compaction, end, upto, &first, &found, diag);
         batch->through = found ? first - 1 : upto;
     }
     return status;
@@ -163,11 +159,7 @@ static enum status end(struct db *db, enum status status, struct batch *batch,
     if (status == STATUS_OK)
         status = db_flush(db, NULL, diag);
     batch->done = clock_monotonic();
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    if (status != STATUS_OK)
-        db_rollback(db);
-    return status;
+    return db_end(db, status, diag);
 }
 
 /* A single-writer database waits here for other writers. That time is measured
@@ -196,7 +188,7 @@ static void report_on(const struct batch *batch, int64_t upto,
     };
 }
 
-static enum status delete_all(struct db *db, const struct catalog *catalog,
+static enum status delete_all(struct db *db,
                               const struct compaction *compaction,
                               const struct batch *batch, struct diag *diag)
 {
@@ -206,8 +198,7 @@ static enum status delete_all(struct db *db, const struct catalog *catalog,
 
     if (batch->count == 0)
         return STATUS_OK;
-    return db_queue(db, catalog_sql(catalog, SQL_COMPACTION_DELETE), params, 2,
-                    DB_ANY_ROWS, -1, diag);
+    return db_write(db, DB_BIND_ALL(SQL_COMPACTION_DELETE, params), diag);
 }
 
 static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
@@ -219,7 +210,7 @@ static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status compaction_waiting(struct db *db, const struct catalog *catalog,
+enum status compaction_waiting(struct db *db,
                                const struct compaction *compaction,
                                int64_t *since_us, struct diag *diag)
 {
@@ -229,16 +220,15 @@ enum status compaction_waiting(struct db *db, const struct catalog *catalog,
         db_integer(1)};
 
     *since_us = 0;
-    return db_rows_each(db, catalog_sql(catalog, SQL_COMPACTION_TOMBSTONES),
-                        params, 4, take_time, since_us, diag);
+    return db_rows_each(db, DB_BIND_ALL(SQL_COMPACTION_TOMBSTONES, params),
+                        take_time, since_us, diag);
 }
 
 /* --- superseded messages ---------------------------------------------------
  */
 
-static enum status record(struct db *db, const struct catalog *catalog,
-                          const struct compaction *compaction, int64_t through,
-                          struct diag *diag)
+static enum status record(struct db *db, const struct compaction *compaction,
+                          int64_t through, struct diag *diag)
 {
     const struct db_value source = db_text_value(
         buffer_text(&compaction->source));
@@ -247,20 +237,18 @@ static enum status record(struct db *db, const struct catalog *catalog,
                                     db_integer(through)};
 
     if (compaction->through == COMPACTION_NEVER)
-        return db_queue(db, catalog_sql(catalog, SQL_COMPACTION_BEGIN), begin,
-                        2, 1, -1, diag);
-    return db_queue(db, catalog_sql(catalog, SQL_COMPACTION_MOVE), move, 3, 1,
-                    -1, diag);
+        return db_queue(db, DB_BIND_ALL(SQL_COMPACTION_BEGIN, begin), 1, -1,
+                        diag);
+    return db_queue(db, DB_BIND_ALL(SQL_COMPACTION_MOVE, move), 1, -1, diag);
 }
 
 /* Finds the position to which compaction may advance. */
-static enum status find_end(struct db *db, const struct catalog *catalog,
-                            const struct compaction *compaction, int64_t *upto,
-                            struct diag *diag)
+static enum status find_end(struct db *db, const struct compaction *compaction,
+                            int64_t *upto, struct diag *diag)
 {
     struct compaction_holder holder;
-    enum status status = compaction_hold(
-        db, catalog, buffer_text(&compaction->source), &holder, diag);
+    enum status status = compaction_hold(db, buffer_text(&compaction->source),
+                                         &holder, diag);
 
     *upto = holder.found && holder.position < compaction->mark
                 ? holder.position
@@ -271,7 +259,7 @@ static enum status find_end(struct db *db, const struct catalog *catalog,
 
 /* A reader may have started or been reset since the batch was read. The caller
  * has locked the progress, so no further reader can do that. */
-static enum status check_holds(struct db *db, const struct catalog *catalog,
+static enum status check_holds(struct db *db,
                                const struct compaction *compaction,
                                const struct batch *batch, struct diag *diag)
 {
@@ -279,7 +267,7 @@ static enum status check_holds(struct db *db, const struct catalog *catalog,
     enum status status = db_flush(db, NULL, diag);
 
     if (status == STATUS_OK)
-        status = find_end(db, catalog, compaction, &upto, diag);
+        status = find_end(db, compaction, &upto, diag);
     if (status != STATUS_OK || upto >= batch->through)
         return status;
     return diag_set(diag, STATUS_CONFLICT,
@@ -290,7 +278,6 @@ static enum status check_holds(struct db *db, const struct catalog *catalog,
 /* Writes the progress first, so that a host with stale progress conflicts there
  * before it locks anything else. */
 static enum status write_superseded(struct db *db,
-                                    const struct catalog *catalog,
                                     struct compaction *compaction,
                                     struct batch *batch, struct diag *diag)
 {
@@ -298,11 +285,11 @@ static enum status write_superseded(struct db *db,
 
     if (status != STATUS_OK)
         return status;
-    status = record(db, catalog, compaction, batch->through, diag);
+    status = record(db, compaction, batch->through, diag);
     if (status == STATUS_OK)
-        status = check_holds(db, catalog, compaction, batch, diag);
+        status = check_holds(db, compaction, batch, diag);
     if (status == STATUS_OK)
-        status = delete_all(db, catalog, compaction, batch, diag);
+        status = delete_all(db, compaction, batch, diag);
     status = end(db, status, batch, diag);
     if (status == STATUS_OK)
         compaction->through = batch->through;
@@ -315,7 +302,7 @@ static enum status write_superseded(struct db *db,
 
 /* Ends the batch if its first message is too young. Each pass would otherwise
  * read the same full batch in vain. */
-static enum status check_first(struct db *db, const struct catalog *catalog,
+static enum status check_first(struct db *db,
                                const struct compaction *compaction,
                                int64_t upto, struct batch *batch,
                                struct diag *diag)
@@ -327,13 +314,13 @@ static enum status check_first(struct db *db, const struct catalog *catalog,
     window.mark = upto - window.reached < SIZE(COMPACTION_WINDOW)
                       ? upto
                       : window.reached + SIZE(COMPACTION_WINDOW);
-    status = compaction_waiting(db, catalog, &window, &since, diag);
+    status = compaction_waiting(db, &window, &since, diag);
     batch->through = window.reached;
     batch->ended = since != 0 && since >= batch->policy->before_us;
     return status;
 }
 
-enum status compaction_step(struct db *db, const struct catalog *catalog,
+enum status compaction_step(struct db *db,
                             const struct compaction_policy *policy,
                             struct compaction *compaction,
                             struct compaction_report *report, struct diag *diag)
@@ -345,15 +332,15 @@ enum status compaction_step(struct db *db, const struct catalog *catalog,
     assert(!db_in_transaction(db));
     *report = (struct compaction_report){.passed = 0};
     if (after < upto)
-        status = find_end(db, catalog, compaction, &upto, diag);
+        status = find_end(db, compaction, &upto, diag);
     if (status == STATUS_OK && after < upto)
-        status = check_first(db, catalog, compaction, upto, &batch, diag);
+        status = check_first(db, compaction, upto, &batch, diag);
     if (status == STATUS_OK && after < upto && !batch.ended)
-        status = read_batch(db, catalog, compaction, SQL_COMPACTION_SUPERSEDED,
+        status = read_batch(db, compaction, SQL_COMPACTION_SUPERSEDED,
                             take_superseded, after, upto, &batch, diag);
     /* Do not record progress for a range that has no messages of this topic. */
     if (status == STATUS_OK && batch.rows > 0)
-        status = write_superseded(db, catalog, compaction, &batch, diag);
+        status = write_superseded(db, compaction, &batch, diag);
     if (status == STATUS_OK && after < upto) {
         compaction->reached = batch.through;
         report_on(&batch, upto, report);
@@ -367,13 +354,13 @@ enum status compaction_step(struct db *db, const struct catalog *catalog,
 /* Finds the position up to which tombstones may be deleted. A topic that was
  * never compacted keeps all tombstones. A consumer that subscribes meanwhile is
  * safe, because the older messages of the deleted keys are already gone. */
-static enum status find_limit(struct db *db, const struct catalog *catalog,
+static enum status find_limit(struct db *db,
                               const struct compaction *compaction,
                               int64_t *limit, struct diag *diag)
 {
     struct compaction_holder holder;
     enum status status = compaction_slowest(
-        db, catalog, buffer_text(&compaction->source), &holder, diag);
+        db, buffer_text(&compaction->source), &holder, diag);
 
     *limit = compaction->through;
     if (holder.found && holder.position < *limit)
@@ -382,7 +369,7 @@ static enum status find_limit(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-static enum status write_swept(struct db *db, const struct catalog *catalog,
+static enum status write_swept(struct db *db,
                                const struct compaction *compaction,
                                struct batch *batch, struct diag *diag)
 {
@@ -393,11 +380,10 @@ static enum status write_swept(struct db *db, const struct catalog *catalog,
     status = begin(db, batch, diag);
     if (status != STATUS_OK)
         return status;
-    return end(db, delete_all(db, catalog, compaction, batch, diag), batch,
-               diag);
+    return end(db, delete_all(db, compaction, batch, diag), batch, diag);
 }
 
-static enum status read_expired(struct db *db, const struct catalog *catalog,
+static enum status read_expired(struct db *db,
                                 const struct compaction *compaction,
                                 int64_t *expired, struct diag *diag)
 {
@@ -408,8 +394,8 @@ static enum status read_expired(struct db *db, const struct catalog *catalog,
 
     buffer_printf(&name, COMPACTION_EXPIRED "%s", compaction->topic.data);
     param = db_string(name.data);
-    status = db_query_int64(db, catalog_sql(catalog, SQL_COMPACTION_POSITION),
-                            &param, 1, expired, &found, diag);
+    status = db_query_int64(db, SQL(COMPACTION_POSITION, param), expired,
+                            &found, diag);
     buffer_free(&name);
     if (!found)
         *expired = 0;
@@ -417,7 +403,6 @@ static enum status read_expired(struct db *db, const struct catalog *catalog,
 }
 
 enum status compaction_expire_tombstones(struct db *db,
-                                         const struct catalog *catalog,
                                          const struct names *names,
                                          const char *projection,
                                          struct diag *diag)
@@ -430,9 +415,8 @@ enum status compaction_expire_tombstones(struct db *db,
     struct db_value values[] = {db_string(projection), db_integer(0)};
     struct buffer name = BUFFER_EMPTY;
     bool found;
-    enum status status = db_query_int64(
-        db, catalog_sql(catalog, SQL_READ_MODEL_LAST), values, 1,
-        &values[1].as.integer, &found, diag);
+    enum status status = db_query_int64(db, SQL(READ_MODEL_LAST, values[0]),
+                                        &values[1].as.integer, &found, diag);
 
     if (status != STATUS_OK || !found)
         return status;
@@ -445,7 +429,7 @@ enum status compaction_expire_tombstones(struct db *db,
     return status;
 }
 
-enum status compaction_sweep(struct db *db, const struct catalog *catalog,
+enum status compaction_sweep(struct db *db,
                              const struct compaction_policy *policy,
                              struct compaction *compaction,
                              struct compaction_report *report,
@@ -457,19 +441,19 @@ enum status compaction_sweep(struct db *db, const struct catalog *catalog,
 
     assert(!db_in_transaction(db));
     *report = (struct compaction_report){.passed = 0};
-    status = read_expired(db, catalog, compaction, &batch.expired, diag);
+    status = read_expired(db, compaction, &batch.expired, diag);
     if (status != STATUS_OK || (policy->tombstones_us == INT64_MIN &&
                                 batch.expired <= compaction->swept))
         return status;
-    status = find_limit(db, catalog, compaction, &limit, diag);
+    status = find_limit(db, compaction, &limit, diag);
     if (policy->tombstones_us == INT64_MIN && batch.expired < limit)
         limit = batch.expired;
     if (status != STATUS_OK || compaction->swept >= limit)
         return status;
-    status = read_batch(db, catalog, compaction, SQL_COMPACTION_TOMBSTONES,
+    status = read_batch(db, compaction, SQL_COMPACTION_TOMBSTONES,
                         take_tombstone, compaction->swept, limit, &batch, diag);
     if (status == STATUS_OK)
-        status = write_swept(db, catalog, compaction, &batch, diag);
+        status = write_swept(db, compaction, &batch, diag);
     if (status == STATUS_OK) {
         compaction->swept = batch.through;
         report_on(&batch, limit, report);

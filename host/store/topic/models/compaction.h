@@ -14,7 +14,6 @@
 #define HOST_STORE_TOPIC_MODELS_COMPACTION_H
 
 #include "base/buffer.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "store/schema/names.h"
 
@@ -57,13 +56,12 @@ struct compaction_holder {
 
 /** Moves to the next non-empty topic by name, or to the first one. *found is
  * false if there is none. */
-enum status compaction_next(struct db *db, const struct catalog *catalog,
-                            struct compaction *compaction, bool *found,
-                            struct diag *diag) MUST_CHECK;
+enum status compaction_next(struct db *db, struct compaction *compaction,
+                            bool *found, struct diag *diag) MUST_CHECK;
 
 /** Deletes one batch of superseded messages. CONFLICT, with nothing done, if
  * another host is compacting the topic. */
-enum status compaction_step(struct db *db, const struct catalog *catalog,
+enum status compaction_step(struct db *db,
                             const struct compaction_policy *policy,
                             struct compaction *compaction,
                             struct compaction_report *report,
@@ -72,7 +70,7 @@ enum status compaction_step(struct db *db, const struct catalog *catalog,
 /** Deletes one batch of tombstones after compaction->swept, and advances
  * compaction->swept. It stops at the compacted position, the lowest checkpoint,
  * or the first tombstone that is too recent. */
-enum status compaction_sweep(struct db *db, const struct catalog *catalog,
+enum status compaction_sweep(struct db *db,
                              const struct compaction_policy *policy,
                              struct compaction *compaction,
                              struct compaction_report *report,
@@ -80,8 +78,7 @@ enum status compaction_sweep(struct db *db, const struct catalog *catalog,
 
 /** Finds the consumer with the lowest checkpoint in a "read-model:..."
  * topic. */
-enum status compaction_slowest(struct db *db, const struct catalog *catalog,
-                               struct text source,
+enum status compaction_slowest(struct db *db, struct text source,
                                struct compaction_holder *holder,
                                struct diag *diag) MUST_CHECK;
 void compaction_holder_free(struct compaction_holder *holder);
@@ -97,21 +94,19 @@ enum status compaction_hold_take(struct db *db, const struct names *names,
                                  struct diag *diag) MUST_CHECK;
 
 /** Whether the consumer has taken a hold since it was subscribed. */
-enum status compaction_hold_exists(struct db *db, const struct catalog *catalog,
-                                   const char *consumer_id, bool *exists,
-                                   struct diag *diag) MUST_CHECK;
+enum status compaction_hold_exists(struct db *db, const char *consumer_id,
+                                   bool *exists, struct diag *diag) MUST_CHECK;
 
 /** Finds the holding consumer that needs the oldest messages of `source`.
  * Compaction may advance to holder->position. Call compaction_holder_free
  * afterwards. */
-enum status compaction_hold(struct db *db, const struct catalog *catalog,
-                            struct text source,
+enum status compaction_hold(struct db *db, struct text source,
                             struct compaction_holder *holder,
                             struct diag *diag) MUST_CHECK;
 
 /** Finds the time of the first readable message that is not compacted yet, or 0
  * if there is none. */
-enum status compaction_waiting(struct db *db, const struct catalog *catalog,
+enum status compaction_waiting(struct db *db,
                                const struct compaction *compaction,
                                int64_t *since_us, struct diag *diag) MUST_CHECK;
 
@@ -125,7 +120,6 @@ void compaction_free(struct compaction *compaction);
  * has read them. Their states come from an earlier declaration, which a later
  * reader would not understand. The projection's checkpoints must be locked. */
 enum status compaction_expire_tombstones(struct db *db,
-                                         const struct catalog *catalog,
                                          const struct names *names,
                                          const char *projection,
                                          struct diag *diag) MUST_CHECK;

@@ -20,16 +20,15 @@ static enum status take_holder(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-enum status compaction_slowest(struct db *db, const struct catalog *catalog,
-                               struct text source,
+enum status compaction_slowest(struct db *db, struct text source,
                                struct compaction_holder *holder,
                                struct diag *diag)
 {
     const struct db_value param = db_text_value(source);
 
     *holder = (struct compaction_holder){.found = false};
-    return db_rows_each(db, catalog_sql(catalog, SQL_COMPACTION_SLOWEST),
-                        &param, 1, take_holder, holder, diag);
+    return db_rows_each(db, SQL(COMPACTION_SLOWEST, param), take_holder, holder,
+                        diag);
 }
 
 void compaction_holder_free(struct compaction_holder *holder)
@@ -38,15 +37,14 @@ void compaction_holder_free(struct compaction_holder *holder)
     buffer_free(&holder->name);
 }
 
-enum status compaction_hold(struct db *db, const struct catalog *catalog,
-                            struct text source,
+enum status compaction_hold(struct db *db, struct text source,
                             struct compaction_holder *holder, struct diag *diag)
 {
     const struct db_value param = db_text_value(source);
 
     *holder = (struct compaction_holder){.found = false};
-    return db_rows_each(db, catalog_sql(catalog, SQL_COMPACTION_HOLD), &param,
-                        1, take_holder, holder, diag);
+    return db_rows_each(db, SQL(COMPACTION_HOLD, param), take_holder, holder,
+                        diag);
 }
 
 enum status compaction_hold_take(struct db *db, const struct names *names,
@@ -77,9 +75,8 @@ enum status compaction_hold_take(struct db *db, const struct names *names,
     return status;
 }
 
-enum status compaction_hold_exists(struct db *db, const struct catalog *catalog,
-                                   const char *consumer_id, bool *exists,
-                                   struct diag *diag)
+enum status compaction_hold_exists(struct db *db, const char *consumer_id,
+                                   bool *exists, struct diag *diag)
 {
     struct buffer marker = BUFFER_EMPTY;
     struct db_value param;
@@ -88,8 +85,8 @@ enum status compaction_hold_exists(struct db *db, const struct catalog *catalog,
 
     buffer_printf(&marker, READER "%s", consumer_id);
     param = db_string(marker.data);
-    status = db_query_int64(db, catalog_sql(catalog, SQL_COMPACTION_POSITION),
-                            &param, 1, &unused, exists, diag);
+    status = db_query_int64(db, SQL(COMPACTION_POSITION, param), &unused,
+                            exists, diag);
     buffer_free(&marker);
     return status;
 }

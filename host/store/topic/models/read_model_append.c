@@ -38,12 +38,10 @@ static const struct db_column columns[COLUMNS] = {
 
 void read_model_writer_init(struct read_model_writer *writer,
                             const char *projection, const struct names *names,
-                            const struct catalog *catalog, int partitions,
-                            bool notify)
+                            int partitions, bool notify)
 {
     *writer = (struct read_model_writer){
         .topic = projection,
-        .catalog = catalog,
         .rows =
             {
                 .name = names->table[TABLE_READ_MODEL_RECORDS],
@@ -99,23 +97,22 @@ static enum status queue_arrays(const struct read_model_writer *w,
         deleted[i] = m->deleted;
     }
     /* The connection may lead to a logical replica by now. */
-    status = db_queue(db, catalog_sql(w->catalog, SQL_READ_MODEL_SEQUENCE_MEND),
-                      NULL, 0, DB_ANY_ROWS, 0, diag);
+    status = db_queue(db, SQL(READ_MODEL_SEQUENCE_MEND), DB_ANY_ROWS, 0, diag);
     if (status != STATUS_OK)
         return status;
-    return db_queue(db, catalog_sql(w->catalog, SQL_READ_MODEL_APPEND), params,
-                    9, (int64_t)count, 0, diag);
+    return db_queue(db, DB_BIND_ALL(SQL_READ_MODEL_APPEND, params),
+                    (int64_t)count, 0, diag);
 }
 
 static enum status draw(const struct read_model_writer *w, struct db *db,
                         size_t count, int64_t *position, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(w->topic),
-                                      db_integer((int64_t)count)};
     bool found = false;
-    enum status status = db_query_int64(
-        db, catalog_sql(w->catalog, SQL_READ_MODEL_POSITIONS), params, 2,
-        position, &found, diag);
+    enum status status = db_query_int64(db,
+                                        SQL(READ_MODEL_POSITIONS,
+                                            db_string(w->topic),
+                                            db_integer((int64_t)count)),
+                                        position, &found, diag);
 
     if (status == STATUS_OK && !found)
         return diag_set(diag, STATUS_CONFIG,
@@ -173,6 +170,6 @@ enum status read_model_append(const struct read_model_writer *w, struct db *db,
     else
         status = queue_rows(w, db, now_us, messages, count, arena, diag);
     if (status == STATUS_OK && w->notify)
-        status = notify_send(db, w->catalog, diag);
+        status = notify_send(db, diag);
     return status;
 }

@@ -7,7 +7,6 @@
 
 #include "base/arena.h"
 #include "base/uuid.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 #include "store/schema/names.h"
 
@@ -25,7 +24,6 @@ struct read_model_message {
 /** The writer of one projection's topic. Its fields are private. */
 struct read_model_writer {
     const char *topic; /* name of the projection, borrowed */
-    const struct catalog *catalog;
     struct db_table rows;
     int partitions;
     bool notify;
@@ -35,8 +33,7 @@ struct read_model_writer {
  */
 void read_model_writer_init(struct read_model_writer *writer,
                             const char *projection, const struct names *names,
-                            const struct catalog *catalog, int partitions,
-                            bool notify);
+                            int partitions, bool notify);
 
 /**
  * Queues the messages and draws their positions in the order of `messages`.

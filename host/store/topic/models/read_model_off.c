@@ -11,16 +11,15 @@
 /* A concurrent subscriber locks the topic's row (read_model_switch_hold). If it
  * got the lock first, it is visible here. Otherwise it will find the topic
  * off. */
-static enum status check_readers(struct db *db, const struct catalog *catalog,
-                                 const char *projection, struct diag *diag)
+static enum status check_readers(struct db *db, const char *projection,
+                                 struct diag *diag)
 {
     struct buffer source = BUFFER_EMPTY;
     struct compaction_holder reader;
     enum status status;
 
     buffer_printf(&source, TOPIC_READ_MODEL "%s", projection);
-    status = compaction_slowest(db, catalog, buffer_text(&source), &reader,
-                                diag);
+    status = compaction_slowest(db, buffer_text(&source), &reader, diag);
     if (status == STATUS_OK && reader.found)
         status = diag_set(
             diag, STATUS_REFUSED,
@@ -35,35 +34,34 @@ static enum status check_readers(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-static enum status off_locked(struct db *db, const struct catalog *catalog,
-                              const char *projection, int64_t now_us,
-                              bool *switched, struct diag *diag)
+static enum status off_locked(struct db *db, const char *projection,
+                              int64_t now_us, bool *switched, struct diag *diag)
 {
     const struct db_value params[] = {db_string(projection),
                                       db_timestamp(now_us)};
     int64_t count = 0;
-    enum status status = read_model_switch_lock(db, catalog, projection, diag);
+    enum status status = read_model_switch_lock(db, projection, diag);
 
     if (status == STATUS_OK)
-        status = db_execute(db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_OFF),
-                            params, 2, &count, diag);
+        status = db_execute(db, DB_BIND_ALL(SQL_READ_MODEL_TOPIC_OFF, params),
+                            &count, diag);
     if (status == STATUS_OK && count > 0)
-        status = check_readers(db, catalog, projection, diag);
+        status = check_readers(db, projection, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     *switched = status == STATUS_OK && count > 0;
     return status;
 }
 
-enum status read_model_switch_off(struct db *db, const struct catalog *catalog,
-                                  const char *projection, int64_t now_us,
-                                  bool *switched, struct diag *diag)
+enum status read_model_switch_off(struct db *db, const char *projection,
+                                  int64_t now_us, bool *switched,
+                                  struct diag *diag)
 {
     enum status status = db_begin(db, diag);
 
     *switched = false;
     if (status == STATUS_OK)
-        status = off_locked(db, catalog, projection, now_us, switched, diag);
+        status = off_locked(db, projection, now_us, switched, diag);
     db_rollback(db);
     return status;
 }
@@ -83,36 +81,35 @@ static enum status take_position(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-static enum status empty_some(struct db *db, const struct catalog *catalog,
-                              const char *projection, struct left *left,
-                              struct diag *diag)
+static enum status empty_some(struct db *db, const char *projection,
+                              struct left *left, struct diag *diag)
 {
-    const struct db_value some[] = {db_string(projection),
-                                    db_integer(SIZE(READ_MODEL_OFF_BATCH))};
     enum status status = db_rows_each(
-        db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_LEFT), some, 2,
+        db,
+        SQL(READ_MODEL_TOPIC_LEFT, db_string(projection),
+            db_integer(SIZE(READ_MODEL_OFF_BATCH))),
         take_position, left, diag);
     const struct db_value gone[] = {db_string(projection),
                                     db_integers(left->positions, left->count)};
 
     if (status == STATUS_OK && left->count > 0)
-        status = db_execute(db, catalog_sql(catalog, SQL_COMPACTION_DELETE),
-                            gone, 2, NULL, diag);
+        status = db_execute(db, DB_BIND_ALL(SQL_COMPACTION_DELETE, gone), NULL,
+                            diag);
     if (status == STATUS_OK && left->count == 0)
-        status = db_execute(db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_GONE),
-                            gone, 1, NULL, diag);
+        status = db_execute(db, SQL(READ_MODEL_TOPIC_GONE, gone[0]), NULL,
+                            diag);
     return status == STATUS_OK ? db_commit(db, NULL, diag) : status;
 }
 
-enum status read_model_off_empty(struct db *db, const struct catalog *catalog,
-                                 const char *projection, int64_t *deleted,
-                                 bool *left, struct diag *diag)
+enum status read_model_off_empty(struct db *db, const char *projection,
+                                 int64_t *deleted, bool *left,
+                                 struct diag *diag)
 {
     struct left found = {.count = 0};
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)
-        status = empty_some(db, catalog, projection, &found, diag);
+        status = empty_some(db, projection, &found, diag);
     db_rollback(db);
     *deleted = (int64_t)found.count;
     *left = status == STATUS_OK && found.count > 0;
@@ -139,12 +136,11 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status read_model_off_list(struct db *db, const struct catalog *catalog,
-                                read_model_topic_fn fn, void *arg,
-                                struct diag *diag)
+enum status read_model_off_list(struct db *db, read_model_topic_fn fn,
+                                void *arg, struct diag *diag)
 {
     struct listing listing = {fn, arg};
 
-    return db_rows_each(db, catalog_sql(catalog, SQL_READ_MODEL_TOPICS_LIST),
-                        NULL, 0, take_row, &listing, diag);
+    return db_rows_each(db, SQL(READ_MODEL_TOPICS_LIST), take_row, &listing,
+                        diag);
 }

@@ -8,7 +8,6 @@
 #ifndef HOST_STORE_TOPIC_MODELS_READ_MODEL_OFF_H
 #define HOST_STORE_TOPIC_MODELS_READ_MODEL_OFF_H
 
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 
 /**
@@ -16,15 +15,15 @@
  * was off already. REFUSED: a consumer is subscribed to it, whether it runs or
  * not. CONFLICT: try again.
  */
-enum status read_model_switch_off(struct db *db, const struct catalog *catalog,
-                                  const char *projection, int64_t now_us,
-                                  bool *switched, struct diag *diag) MUST_CHECK;
+enum status read_model_switch_off(struct db *db, const char *projection,
+                                  int64_t now_us, bool *switched,
+                                  struct diag *diag) MUST_CHECK;
 
 /** Deletes one batch of messages from a topic that is off, in its own
  * transaction. *left is false once none remain. CONFLICT: try again. */
-enum status read_model_off_empty(struct db *db, const struct catalog *catalog,
-                                 const char *projection, int64_t *deleted,
-                                 bool *left, struct diag *diag) MUST_CHECK;
+enum status read_model_off_empty(struct db *db, const char *projection,
+                                 int64_t *deleted, bool *left,
+                                 struct diag *diag) MUST_CHECK;
 
 /** One row of READ_MODEL_TOPICS. Texts are valid during the call. */
 struct read_model_topic_row {
@@ -38,8 +37,7 @@ typedef void (*read_model_topic_fn)(void *arg,
                                     const struct read_model_topic_row *row);
 
 /** Lists the topics that are on or being emptied, ordered by name. */
-enum status read_model_off_list(struct db *db, const struct catalog *catalog,
-                                read_model_topic_fn fn, void *arg,
-                                struct diag *diag) MUST_CHECK;
+enum status read_model_off_list(struct db *db, read_model_topic_fn fn,
+                                void *arg, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -26,67 +26,60 @@ static enum status take_state(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status read_model_switch_read(struct db *db, const struct catalog *catalog,
-                                   const char *projection, struct arena *arena,
+enum status read_model_switch_read(struct db *db, const char *projection,
+                                   struct arena *arena,
                                    struct read_model_switch *state,
                                    struct diag *diag)
 {
-    const struct db_value param = db_string(projection);
     struct reading reading = {arena, state};
 
     *state = (struct read_model_switch){.on = false};
-    return db_rows_each(db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_READ),
-                        &param, 1, take_state, &reading, diag);
+    return db_rows_each(db, SQL(READ_MODEL_TOPIC_READ, db_string(projection)),
+                        take_state, &reading, diag);
 }
 
-enum status read_model_switch_lock(struct db *db, const struct catalog *catalog,
-                                   const char *projection, struct diag *diag)
+enum status read_model_switch_lock(struct db *db, const char *projection,
+                                   struct diag *diag)
 {
-    const struct db_value param = db_string(projection);
     int64_t count;
     bool found;
 
-    return db_query_int64(db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_LOCK),
-                          &param, 1, &count, &found, diag);
+    return db_query_int64(db, SQL(READ_MODEL_TOPIC_LOCK, db_string(projection)),
+                          &count, &found, diag);
 }
 
-enum status read_model_switch_hold(struct db *db, const struct catalog *catalog,
-                                   const char *projection, bool *on,
-                                   struct diag *diag)
+enum status read_model_switch_hold(struct db *db, const char *projection,
+                                   bool *on, struct diag *diag)
 {
-    const struct db_value param = db_string(projection);
     int64_t one;
 
-    return db_query_int64(db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_HOLD),
-                          &param, 1, &one, on, diag);
+    return db_query_int64(db, SQL(READ_MODEL_TOPIC_HOLD, db_string(projection)),
+                          &one, on, diag);
 }
 
 /* Creates the topic's counter, on databases without sequences. */
-static enum status seed_counter(struct db *db, const struct catalog *catalog,
-                                const char *projection, struct diag *diag)
+static enum status seed_counter(struct db *db, const char *projection,
+                                struct diag *diag)
 {
-    const struct db_value param = db_string(projection);
-
     if (has_sequence(db))
         return STATUS_OK;
-    return db_execute(db, catalog_sql(catalog, SQL_READ_MODEL_COUNTER_SEED),
-                      &param, 1, NULL, diag);
+    return db_execute(db, SQL(READ_MODEL_COUNTER_SEED, db_string(projection)),
+                      NULL, diag);
 }
 
-static enum status switch_locked(struct db *db, const struct catalog *catalog,
-                                 const char *projection, int64_t now_us,
-                                 struct diag *diag)
+static enum status switch_locked(struct db *db, const char *projection,
+                                 int64_t now_us, struct diag *diag)
 {
     const struct db_value params[] = {db_string(projection),
                                       db_timestamp(now_us)};
     int64_t count = 0;
-    enum status status = read_model_switch_lock(db, catalog, projection, diag);
+    enum status status = read_model_switch_lock(db, projection, diag);
 
     if (status == STATUS_OK)
-        status = seed_counter(db, catalog, projection, diag);
+        status = seed_counter(db, projection, diag);
     if (status == STATUS_OK)
-        status = db_execute(db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_ON),
-                            params, 2, &count, diag);
+        status = db_execute(db, DB_BIND_ALL(SQL_READ_MODEL_TOPIC_ON, params),
+                            &count, diag);
     if (status == STATUS_OK && count == 0)
         status = diag_set(
             diag, STATUS_CONFLICT,
@@ -98,9 +91,9 @@ static enum status switch_locked(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status read_model_switch_on(struct db *db, const struct catalog *catalog,
-                                 const char *projection, int64_t now_us,
-                                 bool *switched, struct diag *diag)
+enum status read_model_switch_on(struct db *db, const char *projection,
+                                 int64_t now_us, bool *switched,
+                                 struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     struct read_model_switch state;
@@ -108,32 +101,30 @@ enum status read_model_switch_on(struct db *db, const struct catalog *catalog,
 
     *switched = false;
     if (status == STATUS_OK)
-        status = read_model_switch_read(db, catalog, projection, &arena, &state,
-                                        diag);
+        status = read_model_switch_read(db, projection, &arena, &state, diag);
     db_rollback(db);
     arena_free(&arena);
     if (status != STATUS_OK || state.on)
         return status;
     status = db_begin(db, diag);
     if (status == STATUS_OK)
-        status = switch_locked(db, catalog, projection, now_us, diag);
+        status = switch_locked(db, projection, now_us, diag);
     db_rollback(db);
     *switched = status == STATUS_OK;
     return status;
 }
 
-enum status read_model_switch_filled(struct db *db,
-                                     const struct catalog *catalog,
-                                     const char *projection, struct text before,
-                                     struct text through, bool last,
-                                     int64_t now_us, struct diag *diag)
+enum status read_model_switch_filled(struct db *db, const char *projection,
+                                     struct text before, struct text through,
+                                     bool last, int64_t now_us,
+                                     struct diag *diag)
 {
     const struct db_value params[] = {
         db_string(projection), db_text_value(before), db_text_value(through),
         last ? db_timestamp(now_us) : db_null()};
 
-    return db_queue(db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_FILLED),
-                    params, 4, 1, 0, diag);
+    return db_queue(db, DB_BIND_ALL(SQL_READ_MODEL_TOPIC_FILLED, params), 1, 0,
+                    diag);
 }
 
 struct listing {
@@ -150,21 +141,17 @@ static enum status take_name(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status read_model_switch_unfilled(struct db *db,
-                                       const struct catalog *catalog,
-                                       read_model_unfilled_fn fn, void *arg,
-                                       struct diag *diag)
+enum status read_model_switch_unfilled(struct db *db, read_model_unfilled_fn fn,
+                                       void *arg, struct diag *diag)
 {
     struct listing listing = {fn, arg};
 
-    return db_rows_each(db,
-                        catalog_sql(catalog, SQL_READ_MODEL_TOPICS_UNFILLED),
-                        NULL, 0, take_name, &listing, diag);
+    return db_rows_each(db, SQL(READ_MODEL_TOPICS_UNFILLED), take_name,
+                        &listing, diag);
 }
 
-enum status read_model_positions_mend(struct db *db,
-                                      const struct catalog *catalog,
-                                      const char *projection, struct diag *diag)
+enum status read_model_positions_mend(struct db *db, const char *projection,
+                                      struct diag *diag)
 {
     int64_t moved;
     bool found;
@@ -172,13 +159,8 @@ enum status read_model_positions_mend(struct db *db,
 
     if (status == STATUS_OK)
         status = has_sequence(db)
-                     ? db_query_int64(
-                           db,
-                           catalog_sql(catalog, SQL_READ_MODEL_SEQUENCE_MEND),
-                           NULL, 0, &moved, &found, diag)
-                     : seed_counter(db, catalog, projection, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
+                     ? db_query_int64(db, SQL(READ_MODEL_SEQUENCE_MEND), &moved,
+                                      &found, diag)
+                     : seed_counter(db, projection, diag);
+    return db_end(db, status, diag);
 }

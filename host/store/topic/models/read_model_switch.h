@@ -8,7 +8,6 @@
 #define HOST_STORE_TOPIC_MODELS_READ_MODEL_SWITCH_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
 #include "driver/db/db.h"
 
 struct read_model_switch {
@@ -18,16 +17,15 @@ struct read_model_switch {
 };
 
 /** Reads a topic's state. Bytes live in `arena`. */
-enum status read_model_switch_read(struct db *db, const struct catalog *catalog,
-                                   const char *projection, struct arena *arena,
+enum status read_model_switch_read(struct db *db, const char *projection,
+                                   struct arena *arena,
                                    struct read_model_switch *state,
                                    struct diag *diag) MUST_CHECK;
 
 /** Reads whether a topic is on, and prevents switching it off until the
  * transaction ends. */
-enum status read_model_switch_hold(struct db *db, const struct catalog *catalog,
-                                   const char *projection, bool *on,
-                                   struct diag *diag) MUST_CHECK;
+enum status read_model_switch_hold(struct db *db, const char *projection,
+                                   bool *on, struct diag *diag) MUST_CHECK;
 
 /**
  * Switches a topic on, in its own transaction. Every batch of the projection
@@ -35,40 +33,33 @@ enum status read_model_switch_hold(struct db *db, const struct catalog *catalog,
  * already on. After CONFLICT, call read_model_off_empty and try again, because
  * the topic may still hold messages from before it was switched off.
  */
-enum status read_model_switch_on(struct db *db, const struct catalog *catalog,
-                                 const char *projection, int64_t now_us,
-                                 bool *switched, struct diag *diag) MUST_CHECK;
+enum status read_model_switch_on(struct db *db, const char *projection,
+                                 int64_t now_us, bool *switched,
+                                 struct diag *diag) MUST_CHECK;
 
 /** Blocks all batches of the projection until the transaction ends. */
-enum status read_model_switch_lock(struct db *db, const struct catalog *catalog,
-                                   const char *projection,
+enum status read_model_switch_lock(struct db *db, const char *projection,
                                    struct diag *diag) MUST_CHECK;
 
 /** Queues the fill's progress from `before` to `through`. `last` marks the fill
  * as complete at `now_us`. The commit returns CONFLICT if another process has
  * moved it past `before`. */
-enum status read_model_switch_filled(struct db *db,
-                                     const struct catalog *catalog,
-                                     const char *projection, struct text before,
-                                     struct text through, bool last,
-                                     int64_t now_us,
+enum status read_model_switch_filled(struct db *db, const char *projection,
+                                     struct text before, struct text through,
+                                     bool last, int64_t now_us,
                                      struct diag *diag) MUST_CHECK;
 
 /** Receives the name of a projection; valid during the call. */
 typedef void (*read_model_unfilled_fn)(void *arg, struct text projection);
 
 /** Lists the projections whose topics still lack earlier read models. */
-enum status read_model_switch_unfilled(struct db *db,
-                                       const struct catalog *catalog,
-                                       read_model_unfilled_fn fn, void *arg,
-                                       struct diag *diag) MUST_CHECK;
+enum status read_model_switch_unfilled(struct db *db, read_model_unfilled_fn fn,
+                                       void *arg, struct diag *diag) MUST_CHECK;
 
 /** Moves a counter or sequence past the stored positions if it is below them,
  * as after it was recreated. A counter covers this projection's topic, and a
  * sequence covers all topics. Call it outside a transaction. */
-enum status read_model_positions_mend(struct db *db,
-                                      const struct catalog *catalog,
-                                      const char *projection,
+enum status read_model_positions_mend(struct db *db, const char *projection,
                                       struct diag *diag) MUST_CHECK;
 
 #endif
