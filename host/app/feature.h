@@ -10,7 +10,7 @@
 
 struct consumer;
 struct deployment;
-struct contest_rivals;
+struct contest_superseded;
 struct high_water_mark;
 struct plan;
 struct delivery_name;
@@ -40,15 +40,15 @@ struct feature_deploy {
                                          const struct script *, struct diag *);
     /** Only reads; see INSPECTIONS in app/deploy/plan/plan.c. */
     enum status (*plan[FEATURE_FINDINGS])(struct plan *, struct diag *);
-    /** Writes in the transaction that claims the consumers. */
+    /** Writes in the transaction that activates the consumers. */
     enum status (*record)(const struct state_table *, const struct script *,
                           struct diag *);
     /** Takes over the work that has no leases, after that transaction. */
-    enum status (*claim)(const struct deployment *, struct diag *);
+    enum status (*activate)(const struct deployment *, struct diag *);
     /** Counts such work of the running scripts that a later deployment has
      * taken. It runs in the caller's snapshot. */
-    enum status (*rivals)(struct application *, struct contest_rivals *,
-                          struct diag *);
+    enum status (*superseded)(struct application *, struct contest_superseded *,
+                              struct diag *);
 };
 
 /** Runs the declarations of the kind DECLARATION_ROUTE. */

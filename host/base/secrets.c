@@ -144,7 +144,7 @@ static size_t find_crossing(char *const *list, struct text text, size_t cut)
     return cut;
 }
 
-size_t secrets_settled(char *const *list, struct text text)
+size_t secrets_safe_prefix(char *const *list, struct text text)
 {
     size_t cut = text.len, earlier;
 

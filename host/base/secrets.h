@@ -29,6 +29,6 @@ struct text secrets_mask(char *const *list, struct text text,
 
 /** Returns the length of the prefix of `text` that can be masked without
  * knowing the text that follows. */
-size_t secrets_settled(char *const *list, struct text text);
+size_t secrets_safe_prefix(char *const *list, struct text text);
 
 #endif

@@ -75,7 +75,7 @@ class Host:
         counts.update({name: total - counts[name] for name, total in self.meter.counts().items()})
         self.meter.trace({"counted": counts})
 
-    def settle(self) -> dict[int, int]:
+    def await_idle(self) -> dict[int, int]:
         """Waits until the program is idle or has exited, and returns its threads."""
         began = time.monotonic()
         while (waited := time.monotonic() - began) < TIME_LIMIT:
@@ -90,7 +90,7 @@ class Host:
               step: float = 0) -> bool:
         """Lets time pass until `done`, and returns it. A `step` in seconds merges timers."""
         limit = self.clock.now + seconds * SECOND
-        while (threads := self.settle()) and not done():
+        while (threads := self.await_idle()) and not done():
             if not self.clock.advance(threads, int(step * SECOND), limit):
                 break
         return done()

@@ -68,7 +68,7 @@ dialect.each(function(database)
       local traffic = app:launch("sh", "-c", TRAFFIC, "traffic", OLD, NEW)
 
       local hosts = {}
-      local function settle()
+      local function converge()
         local host, goal = hosts[#hosts], app:count() + 10
         await.value(host, app.db, "SELECT count(DISTINCT instance_id) FROM PARTITION_OWNERSHIP", tostring(#hosts))
         await.state(host, "more jobs", function() return app:count "notes WHERE who = 'work'" >= goal end)
@@ -82,9 +82,9 @@ dialect.each(function(database)
       end
       for _, program in ipairs { OLD, OLD, NEW, NEW, OLD, OLD } do
         hosts[#hosts + 1] = await.ready(await.launch(app, program, "run", "--workers", "1"))
-        settle()
+        converge()
         if #hosts == 3 then stop_oldest() end
-        settle()
+        converge()
       end
       app:write("stop", "")
       local total = assert(tonumber(traffic:wait(60).out), traffic:err())

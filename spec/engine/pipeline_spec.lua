@@ -116,7 +116,7 @@ dialect.each(function(database)
       assert.same(waiting, recorded)
     end)
 
-    it("detects that another process has settled the undelivered messages", function()
+    it("detects that another process has resolved the undelivered messages", function()
       start 'if event.payload.i == 15 then error "no" end'
       more(11, 20)
       rig:query "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES"

@@ -109,7 +109,7 @@ dialect.each(function(database)
       end,
     }
 
-    local function settle()
+    local function drain()
       for _, name in ipairs(NAMES) do rig.host:resume(name) end
       for _ = 1, 100 do -- each message of a key waits in turn for its second attempt
         rig:run()
@@ -157,7 +157,7 @@ dialect.each(function(database)
           ACTIONS[random(#ACTIONS)](world, random)
           if random(3) > 1 then rig:run() end
         end
-        settle()
+        drain()
         for _, name in ipairs(NAMES) do
           assert.equal("RUNNING", rig:state(name))
           assert.same(world.state, states(name), name)

@@ -30,7 +30,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                     SECRETS_MIN_DECLARED);
         rest = (struct text){rest.data + len + 1, rest.len - len - 1};
     }
-    cut = secrets_settled(secrets, (struct text){rest.data, rest.len / 2});
+    cut = secrets_safe_prefix(secrets, (struct text){rest.data, rest.len / 2});
     append_masked(secrets, (struct text){rest.data, cut}, &out);
     append_masked(secrets, (struct text){rest.data + cut, rest.len - cut},
                   &out);

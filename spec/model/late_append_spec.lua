@@ -1,4 +1,4 @@
--- Commands whose events are appended with their batch: closings, second streams, long streams and rivals.
+-- Commands whose events are appended with their batch: closings, second streams, long streams and races.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local json = require("moontide").json

@@ -201,7 +201,7 @@ end)
 dialect.only("mysql", function(database)
   if database.oracle then return end
 
-  it("claiming leases reads rows in proportion to their number", function()
+  it("taking leases reads rows in proportion to their number", function()
     local app = application.new { database = database, config = 'lease = { duration = "1m" }',
       handlers = { ["a.lua"] = [[
       local all = {}

@@ -236,8 +236,8 @@ enum status shadow_step(struct application *app, struct shadow *s,
     return status;
 }
 
-enum status shadow_step_settle(struct application *app, struct shadow *s,
-                               struct diag *diag)
+enum status shadow_step_finish_switch(struct application *app, struct shadow *s,
+                                      struct diag *diag)
 {
     enum status status = shadow_step_read(s, diag);
 

@@ -27,8 +27,9 @@ bool shadow_step_obstacle(const struct shadow *shadow, struct buffer *out);
 enum status shadow_step(struct application *app, struct shadow *shadow,
                         struct diag *diag) MUST_CHECK;
 /** Reads `shadow`, and completes a switch that has begun. */
-enum status shadow_step_settle(struct application *app, struct shadow *shadow,
-                               struct diag *diag) MUST_CHECK;
+enum status shadow_step_finish_switch(struct application *app,
+                                      struct shadow *shadow,
+                                      struct diag *diag) MUST_CHECK;
 
 /** Inside db_begin_schema: drops the second table and consumer. CONFLICT if the
  * phase has changed since the last read. */

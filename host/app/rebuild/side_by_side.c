@@ -353,7 +353,7 @@ static enum status run_once(struct request *r, struct diag *diag)
     bool starts = order->side_by_side || order->rollback, has_records = true;
     const struct side_by_side_check check = {r->app, r->declaration, order, s};
     struct diag ignored;
-    enum status status = shadow_step_settle(r->app, s, diag);
+    enum status status = shadow_step_finish_switch(r->app, s, diag);
 
     *r->report = (struct rebuild_report){.side_by_side = starts ||
                                                          order->finish};
@@ -491,7 +491,7 @@ static enum status on_change(struct application *app,
     /* An in-place rebuild relies on the epoch rows that the sync writes. */
     if (status == STATUS_OK && d->rebuild_on_change &&
         registry_verdict(&r.shadow.live, &d->fingerprint) != FINGERPRINT_EQUAL)
-        status = shadow_step_settle(app, &r.shadow, diag);
+        status = shadow_step_finish_switch(app, &r.shadow, diag);
     if (status == STATUS_OK && asks_for_rebuild(&r.shadow, d) &&
         !is_building(&r.shadow, d))
         status = run(&r, diag);

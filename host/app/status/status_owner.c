@@ -3,7 +3,7 @@
 #include "app/status/status_word.h"
 #include "engine/rows/reservation.h"
 
-/* A host that is restarting gets this long to claim its partitions. */
+/* A host that is restarting gets this long to take its partitions. */
 #define GRACE_US (10 * CLOCK_SECOND)
 
 #include "sql_statements.h"

@@ -71,7 +71,7 @@ size_t metrics_size(void)
     return sizeof(struct metrics);
 }
 
-static struct series *claim(struct metrics *metrics, uint64_t key)
+static struct series *allocate_series(struct metrics *metrics, uint64_t key)
 {
     for (size_t i = 0; i < METRICS_SERIES_MAX; i++) {
         size_t at = (key + i) % METRICS_SERIES_MAX;
@@ -94,11 +94,11 @@ static struct series *find(struct metrics *metrics, enum metric metric,
     struct series *series = NULL;
 
     if (name.len < sizeof(series->name) && detail.len < sizeof(series->detail))
-        series = claim(metrics, key | UINT64_C(1) << 63);
+        series = allocate_series(metrics, key | UINT64_C(1) << 63);
     if (series == NULL) {
         metrics->dropped++;
     } else if (!series->ready) {
-        /* The process that claimed the slot may have died, so every process
+        /* The process that allocated the slot may have died, so every process
          * that finds the slot incomplete writes the same bytes to it. */
         series->metric = metric;
         memcpy(series->name, name.data, name.len);

@@ -181,7 +181,7 @@ enum status db_check_writable(struct db *db, struct diag *diag)
     status = db_core_prepare(db, diag);
     if (status == STATUS_OK)
         status = db->driver->check_writable(db->session, diag);
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 bool db_is_fenced(const struct db *db)
@@ -404,7 +404,7 @@ enum status db_lookup(struct db *db, const struct db_table *table,
         status = db->driver->lookup(db->session, table, keys, nkeys, lookup_row,
                                     &call, diag);
     db_meter_end(db, phase, status, diag);
-    return call.refused ? status : db_core_settle(db, status, diag);
+    return call.refused ? status : db_core_record_status(db, status, diag);
 }
 
 enum status db_script(struct db *db, struct text script, enum db_origin origin,
@@ -422,5 +422,5 @@ enum status db_script(struct db *db, struct text script, enum db_origin origin,
     status = db->driver->script(db->session, script, origin, diag);
     ddl_wait_end(db, script, status, diag);
     db_core_blame(origin, status, diag);
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }

@@ -12,7 +12,8 @@ enum status db_now(struct db *db, int64_t *now_us, struct diag *diag)
     status = db_core_clear(db, diag);
     if (status != STATUS_OK)
         return status;
-    return db_core_settle(db, db->driver->now(db->session, now_us, diag), diag);
+    return db_core_record_status(db, db->driver->now(db->session, now_us, diag),
+                                 diag);
 }
 
 /* Interval between queries of the database's clock. A correction of that clock

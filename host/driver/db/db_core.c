@@ -48,7 +48,8 @@ void db_core_blame(enum db_origin origin, enum status status, struct diag *diag)
         diag->blame = BLAME_HOST;
 }
 
-enum status db_core_settle(struct db *db, enum status status, struct diag *diag)
+enum status db_core_record_status(struct db *db, enum status status,
+                                  struct diag *diag)
 {
     if (status == STATUS_OK)
         return STATUS_OK;
@@ -129,7 +130,7 @@ enum status db_core_send(struct db *db, enum db_end end, struct diag *diag)
     status = db->driver->run(db->session, items, count, end, &failed, diag);
     db_meter_end(db, phase, status, diag);
     db_core_sent(db, failed, status, diag);
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 enum status db_core_prepare(struct db *db, struct diag *diag)
@@ -177,7 +178,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
         db_core_sent(db, lead.failed, status, diag);
     if (lead.failed == lead.count)
         db_core_blame(sql->origin, status, diag);
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 enum status db_core_outside(const char *what, struct diag *diag)

@@ -106,8 +106,8 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
 void db_core_writes(struct db *db);
 /** Marks an unanswered pending commit as LOST. */
 void db_core_lose(struct db *db);
-/** Sets diag.blame, unless it is set. db_core_settle assumes that the statement
- * was the host's, so call this first for any other. */
+/** Sets diag.blame, unless it is set. db_core_record_status assumes that the
+ * statement was the host's, so call this first for any other. */
 void db_core_blame(enum db_origin origin, enum status status,
                    struct diag *diag);
 
@@ -119,7 +119,7 @@ void db_core_ended(struct db *db);
 void db_core_lost(struct db *db, const struct diag *why);
 /** Records a call's failure, described in `diag`, as the transaction's sticky
  * failure. Returns `status`. */
-enum status db_core_settle(struct db *db, enum status status,
-                           struct diag *diag);
+enum status db_core_record_status(struct db *db, enum status status,
+                                  struct diag *diag);
 
 #endif

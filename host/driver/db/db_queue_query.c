@@ -21,7 +21,7 @@ enum status db_queue_query(struct db *db, struct db_statement statement,
         status = db_rows_each(db, statement, fn, arg, diag);
         if (status != STATUS_OK && db->in_transaction)
             db->failed_tag = tag;
-        return db_core_settle(db, status, diag);
+        return db_core_record_status(db, status, diag);
     }
     if (!sql->reads)
         db_core_writes(db);

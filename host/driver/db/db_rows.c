@@ -138,7 +138,7 @@ enum status db_next(struct db_rows *rows, bool *more, struct diag *diag)
     if (rows->mismatch) {
         status = db_rows_mismatch_error(rows, diag);
         rows->mismatch = false;
-        return db_core_settle(db, status, diag);
+        return db_core_record_status(db, status, diag);
     }
     status = db_core_ready(db, diag);
     if (status != STATUS_OK)
@@ -148,7 +148,8 @@ enum status db_next(struct db_rows *rows, bool *more, struct diag *diag)
     if (status != STATUS_OK || db->query_origin == DB_HOST)
         end_reading(db, status, diag);
     db_core_blame(db->query_origin, status, diag);
-    return status == STATUS_OK ? STATUS_OK : db_core_settle(db, status, diag);
+    return status == STATUS_OK ? STATUS_OK
+                               : db_core_record_status(db, status, diag);
 }
 
 enum status db_rows_stop(struct db_rows *rows, struct diag *diag)
@@ -156,7 +157,8 @@ enum status db_rows_stop(struct db_rows *rows, struct diag *diag)
     if (rows->driver->rows_stop == NULL)
         return STATUS_OK;
     diag = db_core_diag(rows->db, diag);
-    return db_core_settle(rows->db, rows->driver->rows_stop(rows, diag), diag);
+    return db_core_record_status(rows->db, rows->driver->rows_stop(rows, diag),
+                                 diag);
 }
 
 void db_rows_close(struct db_rows *rows)
@@ -167,9 +169,9 @@ void db_rows_close(struct db_rows *rows)
      * transaction, so that it cannot commit a zero that was never in the
      * database. */
     if (rows->mismatch)
-        (void)db_core_settle(rows->db,
-                             db_rows_mismatch_error(rows, &rows->db->unseen),
-                             &rows->db->unseen);
+        (void)db_core_record_status(
+            rows->db, db_rows_mismatch_error(rows, &rows->db->unseen),
+            &rows->db->unseen);
     end_reading(rows->db, STATUS_OK, NULL);
     rows->driver->rows_close(rows);
 }

@@ -27,7 +27,7 @@ static enum status begin(struct db *db, enum begin what, struct diag *diag)
 
     diag = db_core_diag(db, diag);
     if (db->in_transaction)
-        return db_core_settle(
+        return db_core_record_status(
             db,
             diag_set(diag, STATUS_PERMANENT, "a transaction is already open"),
             diag);
@@ -38,7 +38,7 @@ static enum status begin(struct db *db, enum begin what, struct diag *diag)
         status = driver_begin(db, what, diag);
     if (status == STATUS_OK)
         db->in_transaction = true;
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 enum status db_begin(struct db *db, struct diag *diag)
@@ -95,7 +95,7 @@ void db_rollback(struct db *db)
 
 enum status db_fail(struct db *db, struct diag *diag)
 {
-    return db_core_settle(db, diag->status, diag);
+    return db_core_record_status(db, diag->status, diag);
 }
 
 bool db_in_transaction(const struct db *db)
@@ -138,7 +138,7 @@ enum status db_savepoint(struct db *db, struct diag *diag)
     status = run_savepoint(db, db->driver->savepoint, db->depth + 1, diag);
     if (status == STATUS_OK)
         db->depth++;
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 enum status db_flush_statements(struct db *db, struct diag *diag)
@@ -237,7 +237,7 @@ enum status db_rollback_to(struct db *db, struct diag *diag)
         db->broken = true;
         /* Keep an earlier failure, which is more useful than "no such
          * savepoint". */
-        (void)db_core_settle(db, status, diag);
+        (void)db_core_record_status(db, status, diag);
         return was_doomed ? db_core_ready(db, diag) : status;
     }
     /* A failed transaction cannot set savepoints, so the failure came after the
@@ -280,7 +280,7 @@ enum status db_release(struct db *db, struct diag *diag)
         leave(db);
     else
         db->broken = true;
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 enum status db_release_to_depth(struct db *db, int savepoints,

@@ -14,7 +14,7 @@ enum status db_create_table(struct db *db, const struct db_shape *shape,
     if (status != STATUS_OK)
         return status;
     status = db->driver->create_table(db->session, shape, diag);
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 enum status db_alter_table(struct db *db,
@@ -36,7 +36,7 @@ enum status db_alter_table(struct db *db,
     traits_expire(db);
     status = db->driver->alter_table(db->session, alteration, diag);
     ddl_wait_end(db, table, status, diag);
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 const struct db_shape_column *db_shape_find(const struct db_shape *shape,
@@ -61,7 +61,7 @@ enum status db_describe_table(struct db *db, const char *name,
         return status;
     status = db->driver->describe_table(db->session, name, arena, shape, exists,
                                         diag);
-    return db_core_settle(db, status, diag);
+    return db_core_record_status(db, status, diag);
 }
 
 void db_print_table(const struct db *db, const struct db_shape *shape,

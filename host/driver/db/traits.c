@@ -83,7 +83,7 @@ static enum status load(struct db *db, struct traits_entry *entry,
     expires_at = common_expiry(db);
     status = db->driver->query(db->session, &sql, &table, 1, &rows, diag);
     if (status != STATUS_OK)
-        return db_core_settle(db, status, diag);
+        return db_core_record_status(db, status, diag);
     rows->db = db;
     arena_reset(&entry->arena);
     entry->traits = (struct traits){.reach = TRAITS_ANYTHING,

@@ -197,12 +197,12 @@ static void add_send(const struct connector *connector,
 
     *result = (struct connector_result){.outcome = CONNECTOR_UNTRIED};
     *send = (struct transport_send){.event = event, .result = result};
-    batch->unsettled++;
+    batch->outstanding++;
     if (cloudevent_encode(event, binding, batch->arena, &send->wire, &diag) ==
         STATUS_OK)
         batch->count++;
     else
-        transport_settle(batch, send, CONNECTOR_REJECTED, diag.message);
+        transport_set_outcome(batch, send, CONNECTOR_REJECTED, diag.message);
 }
 
 void connector_publish(struct connector *connector,
@@ -239,8 +239,8 @@ void connector_publish(struct connector *connector,
         rest = status == STATUS_BUSY ? CONNECTOR_TIMEOUT : CONNECTOR_OUTAGE;
         error = diag.message;
     }
-    for (size_t i = 0; batch.unsettled > 0; i++)
-        transport_settle(&batch, &batch.sends[i], rest, error);
+    for (size_t i = 0; batch.outstanding > 0; i++)
+        transport_set_outcome(&batch, &batch.sends[i], rest, error);
     /* A webhook refuses its credentials without ending the session. */
     if (batch.sends->result->outcome == CONNECTOR_OUTAGE &&
         endpoint_renew(&connector->endpoint))

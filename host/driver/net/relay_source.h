@@ -71,9 +71,9 @@ struct relay_source_ops {
                          void *arg, struct diag *diag);
     /** Stores the outcome of rows that still have the claim's token, and clears
      * the token. The call is repeated after a failure. */
-    enum status (*settle)(void *self, const struct relay_claim *claim,
-                          const struct relay_outcome *outcome,
-                          struct diag *diag);
+    enum status (*store_outcomes)(void *self, const struct relay_claim *claim,
+                                  const struct relay_outcome *outcome,
+                                  struct diag *diag);
     /** Deletes a batch of state that is no longer needed. May be NULL. */
     enum status (*prune)(void *self, int64_t now, bool *more,
                          struct diag *diag);

@@ -11,18 +11,18 @@
 #define SLICE_MS  100
 #define ERROR_MAX 490
 
-void transport_settle(struct transport_batch *batch,
-                      struct transport_send *send,
-                      enum connector_outcome outcome, const char *error)
+void transport_set_outcome(struct transport_batch *batch,
+                           struct transport_send *send,
+                           enum connector_outcome outcome, const char *error)
 {
     struct text text = text_of(error);
     char *copy;
 
-    if (send->settled)
+    if (send->has_outcome)
         return;
-    send->settled = true;
+    send->has_outcome = true;
     send->result->outcome = outcome;
-    batch->unsettled--;
+    batch->outstanding--;
     if (outcome == CONNECTOR_SENT)
         return;
     copy = arena_alloc(batch->arena, ERROR_MAX + sizeof("..."));

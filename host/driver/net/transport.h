@@ -15,13 +15,13 @@ struct transport_send {
     const struct cloudevent *event;
     struct wire_message wire;
     struct connector_result *result;
-    bool settled;
+    bool has_outcome;
 };
 
 struct transport_batch {
     struct transport_send *sends;
     size_t count;
-    size_t unsettled;
+    size_t outstanding;
     int64_t deadline;
     struct arena *arena;
     const char *warning; /* a constant text that the transport may set */
@@ -63,7 +63,7 @@ struct transport {
     enum status (*connect)(void *session, const struct endpoint *,
                            int64_t deadline, struct diag *);
     void (*close)(void *session);
-    /** The returned status sets the outcome of unsettled messages. OK and
+    /** The returned status sets the outcome of outstanding messages. OK and
      * LIMIT: untried; BUSY: timed out; any other status: an outage. */
     enum status (*publish)(void *session, struct transport_batch *,
                            struct diag *);
@@ -78,9 +78,9 @@ struct transport {
 extern const struct transport transport_http, transport_stdout;
 
 /** Records a message's outcome unless it has one. `error` is copied. */
-void transport_settle(struct transport_batch *batch,
-                      struct transport_send *send,
-                      enum connector_outcome outcome, const char *error);
+void transport_set_outcome(struct transport_batch *batch,
+                           struct transport_send *send,
+                           enum connector_outcome outcome, const char *error);
 
 /** Milliseconds until the deadline; 0 after it or after an interrupt. */
 int transport_left_ms(const struct endpoint *endpoint, int64_t deadline);

@@ -174,8 +174,9 @@ static void start(struct http *http, struct transport_batch *batch,
     struct request *request = http->requests;
 
     if (wire_header_bytes(wire) > HEADER_BYTES_MAX) {
-        transport_settle(batch, send, CONNECTOR_OVERSIZE,
-                         "the HTTP headers exceed 64 KiB; reduce the metadata");
+        transport_set_outcome(
+            batch, send, CONNECTOR_OVERSIZE,
+            "the HTTP headers exceed 64 KiB; reduce the metadata");
         return;
     }
     while (request->send != NULL)
@@ -273,9 +274,9 @@ static bool finish(struct http *http, struct transport_batch *batch, CURL *curl,
         request->send->result->retry_after_us = retry_after * CLOCK_SECOND;
     doubt = retry_after > 0 ? CONNECTOR_DOUBT_NONE : doubt_of(status);
     request->send->result->doubt = doubt;
-    transport_settle(batch, request->send, outcome,
-                     request->error[0] != '\0' ? request->error
-                                               : curl_easy_strerror(code));
+    transport_set_outcome(batch, request->send, outcome,
+                          request->error[0] != '\0' ? request->error
+                                                    : curl_easy_strerror(code));
     release(http, request);
     if (doubt == CONNECTOR_DOUBT_REFUSED)
         return ++http->refusals < REFUSALS_MAX;

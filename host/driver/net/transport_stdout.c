@@ -120,9 +120,9 @@ static enum status output_publish(void *session, struct transport_batch *batch,
              strerror(error));
     for (size_t i = 0; i < batch->count; i++) {
         end += batch->sends[i].wire.body.len + 1;
-        transport_settle(batch, &batch->sends[i],
-                         end <= written ? CONNECTOR_SENT : CONNECTOR_OUTAGE,
-                         diag->message);
+        transport_set_outcome(
+            batch, &batch->sends[i],
+            end <= written ? CONNECTOR_SENT : CONNECTOR_OUTAGE, diag->message);
     }
     return STATUS_OK;
 }

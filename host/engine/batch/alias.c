@@ -39,7 +39,7 @@ struct text alias_of_stored(const struct consumer *c, const struct unit *unit,
 
 void alias_begin(struct consumer *c, bool stored)
 {
-    /* While due rows are applied, any of them may still lead to a claim. */
+    /* While due rows are applied, any of them may still acquire an alias. */
     c->batch.blocker = stored && c->retries.drain.phase != DRAIN_IGNORES ? 0
                                                                          : -1;
     for (size_t i = 0; i < c->batch.nunits; i++) {
@@ -67,7 +67,7 @@ enum alias_owner alias_resolve(struct consumer *c, struct unit *unit)
 }
 
 struct doubt {
-    int64_t blocker;     /* the first message that may still claim an alias */
+    int64_t blocker;     /* the first message that may still acquire an alias */
     int64_t first, last; /* the messages in doubt, or 0 */
 };
 

@@ -2,11 +2,11 @@
  * Alias -- delivers messages that name their key indirectly, such as events
  * that find a saga by an association. The key function gives an alias, and the
  * applier resolves it just before the unit runs, so that the unit sees the
- * claims of earlier units in its batch. Only one process may run such a
+ * acquisitions of earlier units in its batch. Only one process may run such a
  * consumer.
  *
  * A message whose alias has no owner is parked: it becomes a dead letter that
- * blocks the alias, until a claim takes it (engine/batch/parked.h).
+ * blocks the alias, until a key acquires it (engine/batch/parked.h).
  */
 #ifndef HOST_ENGINE_BATCH_ALIAS_H
 #define HOST_ENGINE_BATCH_ALIAS_H
@@ -34,14 +34,14 @@ enum alias_owner alias_resolve(struct consumer *consumer, struct unit *unit);
 
 /** Decides on a unit whose alias has no owner. Sets *parks and *failure, unless
  * the message can be ignored. A message is not ignored while an earlier
- * undelivered message or another source could still claim its alias. */
+ * undelivered message or another source could still acquire its alias. */
 enum status alias_park(struct consumer *consumer, const struct unit *unit,
                        enum alias_owner owner, bool *parks,
                        struct failure *failure, struct diag *diag) MUST_CHECK;
 /** Whether alias_park produced this failure. */
 bool alias_is_parking(const struct failure *failure);
 
-/** Makes the parked messages due that no undelivered message can claim any
+/** Makes the parked messages due that no undelivered message can acquire any
  * more, and sets *any. Call it in a batch of retries that has no due row. */
 enum status alias_release(struct consumer *consumer, bool *any,
                           struct diag *diag) MUST_CHECK;

@@ -2,7 +2,7 @@
  * Drain -- the order of work for a consumer with aliases. A message of one key
  * can change the key of any later message, so retries cannot take turns with
  * pages and deadlines. A drain first applies all due rows. It then ignores the
- * parked messages that nothing can claim any more.
+ * parked messages that no key can acquire any more.
  */
 #ifndef HOST_ENGINE_BATCH_DRAIN_H
 #define HOST_ENGINE_BATCH_DRAIN_H

@@ -55,7 +55,7 @@ static struct text position_key(const int64_t *position)
 void parked_begin(struct consumer *c)
 {
     c->batch.parked = arena_alloc_zero(&c->arena, sizeof(struct parked));
-    c->batch.rivals = NULL;
+    c->batch.contenders = NULL;
 }
 
 /* --- finding the messages of an alias ------------------------------------- */
@@ -277,8 +277,8 @@ static void enqueue(struct consumer *c, struct item *item, struct text key)
     p->queue.items[at] = item;
 }
 
-static void claim(struct consumer *c, const struct unit *unit,
-                  struct list *list, int64_t since)
+static void acquire(struct consumer *c, const struct unit *unit,
+                    struct list *list, int64_t since)
 {
     const char *source = unit->source != NULL ? unit->source : c->source;
     const struct list all = *list;
@@ -299,8 +299,8 @@ static void claim(struct consumer *c, const struct unit *unit,
     }
 }
 
-enum status parked_claim(struct consumer *c, const struct unit *unit,
-                         struct diag *diag)
+enum status parked_acquire(struct consumer *c, const struct unit *unit,
+                           struct diag *diag)
 {
     struct parked *p = c->batch.parked;
     enum status status = STATUS_OK;
@@ -312,12 +312,12 @@ enum status parked_claim(struct consumer *c, const struct unit *unit,
     if (unit->consumer != NULL && unit->deadline == NULL)
         (void)map_put(&p->applied, position_key(&unit->message->position), 0,
                       &added);
-    while (status == STATUS_OK &&
-           c->applier.ops->next_claim(c->applier.self, &at, &alias, &since)) {
+    while (status == STATUS_OK && c->applier.ops->next_acquired(
+                                      c->applier.self, &at, &alias, &since)) {
         status = find(c, alias, diag);
         index = map_get(&p->aliases, alias);
         if (index != MAP_ABSENT)
-            claim(c, unit, &p->by_alias[index], since);
+            acquire(c, unit, &p->by_alias[index], since);
     }
     return status;
 }
@@ -347,8 +347,8 @@ bool parked_is_due(struct consumer *c, int64_t position)
 /* A crash or a refused commit can be blamed on a message only in a retry. */
 static bool seeks_culprit(struct consumer *c)
 {
-    if (c->recovery.claims > 0) {
-        c->recovery.claims--;
+    if (c->recovery.acquisitions > 0) {
+        c->recovery.acquisitions--;
         return true;
     }
     return c->recovery.counted.position != 0 || c->batch.one_by_one > 0 ||
@@ -387,7 +387,7 @@ enum status parked_applied(struct consumer *c, struct diag *diag)
 
     item->gone = true;
     c->batch.parked_done++;
-    return parked_claim(c, &item->unit, diag);
+    return parked_acquire(c, &item->unit, diag);
 }
 
 void parked_redirect(struct consumer *c, enum alias_owner owner)

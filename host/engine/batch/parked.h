@@ -1,11 +1,11 @@
 /*
- * Parked -- gives the parked messages of an alias to the key that claims it.
+ * Parked -- gives the parked messages of an alias to the key that acquires it.
  *
  * They must be applied before any later message, because their handlers can
- * claim and release aliases too. The claiming batch therefore applies them
+ * acquire and release aliases too. The acquiring batch therefore applies them
  * between its own units. If it cannot, it ends there and leaves them as due
- * rows of the key, which engine/batch/drain.h puts before all other work.
- * Both ways have the same result, and only the second records a failure.
+ * rows of the key, which engine/batch/drain.h puts before all other work. Both
+ * ways have the same result, and only the second records a failure.
  */
 #ifndef HOST_ENGINE_BATCH_PARKED_H
 #define HOST_ENGINE_BATCH_PARKED_H
@@ -17,9 +17,9 @@
 void parked_begin(struct consumer *consumer);
 void parked_end(struct consumer *consumer);
 
-/** Queues the parked messages of the aliases that `unit` has just claimed. */
-enum status parked_claim(struct consumer *consumer, const struct unit *unit,
-                         struct diag *diag) MUST_CHECK;
+/** Queues the parked messages of the aliases that `unit` has just acquired. */
+enum status parked_acquire(struct consumer *consumer, const struct unit *unit,
+                           struct diag *diag) MUST_CHECK;
 /** Queues the message of a retried unit that has a new key. The batch's last
  * entry must be its new row. */
 void parked_add_moved(struct consumer *consumer, const struct unit *unit);
@@ -35,9 +35,9 @@ bool parked_was_applied(const struct consumer *consumer, int64_t position);
 void parked_add_dead(struct consumer *consumer, const struct unit *unit);
 bool parked_is_dead(const struct consumer *consumer, int64_t position);
 
-/** Whether a claim has taken the parked row of a retried unit. */
+/** Whether an acquisition has taken the parked row of a retried unit. */
 bool parked_is_taken(const struct consumer *consumer, const struct unit *unit);
-/** Keeps claims from taking the unit's row, which the batch deletes. */
+/** Keeps acquisitions from taking the unit's row, which the batch deletes. */
 void parked_take(struct consumer *consumer, const struct unit *unit);
 
 /** Whether a queued message must be applied before those after `position`. */

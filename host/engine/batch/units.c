@@ -166,7 +166,7 @@ static enum status unit_applied(struct consumer *c, const struct units_run *run,
                                 size_t unit, struct diag *diag)
 {
     unit_done(c, run, unit);
-    return alias_is_used(c) ? parked_claim(c, &c->batch.units[unit], diag)
+    return alias_is_used(c) ? parked_acquire(c, &c->batch.units[unit], diag)
                             : STATUS_OK;
 }
 
@@ -207,7 +207,7 @@ static enum status unit_lacks_owner(struct consumer *c,
 }
 
 /* Sets *runs if the applier must be called. Otherwise the unit has reached its
- * callback, or a claim has taken its row. */
+ * callback, or an acquisition has taken its row. */
 static enum status unit_admit(struct consumer *c, const struct units_run *run,
                               size_t unit, bool *runs, struct diag *diag)
 {
@@ -384,10 +384,10 @@ static enum status run_parked(struct consumer *c, const struct units_run *run,
     return status;
 }
 
-/* Runs the claimed messages that precede unit `next`, or ends the batch there.
- */
-static enum status run_claimed(struct consumer *c, const struct units_run *run,
-                               size_t next, bool *repeat, struct diag *diag)
+/* Runs the acquired messages that precede unit `next`, or ends the batch
+ * there. */
+static enum status run_acquired(struct consumer *c, const struct units_run *run,
+                                size_t next, bool *repeat, struct diag *diag)
 {
     const struct unit
         *u = &c->batch.units[next < c->batch.nunits ? next : next - 1];
@@ -432,7 +432,7 @@ static enum status run_units(struct consumer *c, const struct units_run *run,
              units[i + 1].message == units[i].message))
             continue;
         if (alias_is_used(c))
-            status = run_claimed(c, run, i + 1, repeat, diag);
+            status = run_acquired(c, run, i + 1, repeat, diag);
         if (units_time_is_up(c))
             c->batch.nunits = i + 1;
     }

@@ -180,7 +180,8 @@ enum status alias_index_find(struct consumer *c, struct text alias,
     if (alias.data != NULL || count * LOOKUP_COST <= c->aliases.count)
         status = look_up(c, &search, count, diag);
     else
-        status = db_rows_each(c->env->db, DB_BIND_ALL(SQL_ALIAS_RIVALS, params),
+        status = db_rows_each(c->env->db,
+                              DB_BIND_ALL(SQL_ALIAS_CONTENDERS, params),
                               take_scanned, &search, diag);
     if (rows->count > 1)
         qsort(rows->items, rows->count, sizeof(*rows->items), by_position);

@@ -57,7 +57,7 @@ enum alias_owner {
     ALIAS_OWNED,
     ALIAS_AWAITED,  /* no owner yet; the message waits for one */
     ALIAS_IGNORED,  /* no owner; the message needs none */
-    ALIAS_RELEASED, /* likewise, unless another source has an unread claim */
+    ALIAS_RELEASED, /* likewise, unless another source may yet acquire it */
 };
 
 enum apply_verdict {
@@ -138,8 +138,8 @@ struct applier_ops {
     /** Required with `resolve`. Iterates from *at = 0 over the aliases whose
      * owner the last applied unit changed. *since is the first position whose
      * messages belong to the unit's key. */
-    bool (*next_claim)(void *self, size_t *at, struct text *alias,
-                       int64_t *since);
+    bool (*next_acquired)(void *self, size_t *at, struct text *alias,
+                          int64_t *since);
     /** Required with `resolve`. Loads a further unit, whose alias the batch
      * has already used. */
     enum status (*add)(void *self, struct db *db, const struct unit *unit,

@@ -97,7 +97,7 @@ void consumer_free(struct consumer *c)
     arena_free(&c->batch.renewed.arena);
     arena_free(&c->batch.renewed_units);
     arena_free(&c->arena);
-    arena_free(&c->stand_in.arena);
+    arena_free(&c->acting_owner.arena);
 }
 
 void consumer_declare(struct consumer *c, const char *version,

@@ -57,7 +57,7 @@ struct consumer_env {
 struct consumer_drain {
     enum { DRAIN_APPLIES, DRAIN_IGNORES, DRAIN_ENDED } phase;
     int64_t clock; /* deadline_clock when it began, or 0 */
-    /* No other source can still claim a message up to `cleared`. That will be
+    /* No other source can still acquire a message up to `cleared`. That will be
      * true of `awaited` once each has reached its own `sources.awaited`. */
     int64_t cleared, awaited;
 };
@@ -189,8 +189,8 @@ struct consumer_declaration {
     bool superseded;   /* another version owns the consumer */
 };
 
-/** The types that only the absent owner handles. Written by stand_in.c. */
-struct consumer_stand_in {
+/** The types that only the absent owner handles. Written by acting_owner.c. */
+struct consumer_acting_owner {
     struct arena arena;
     const struct text *types;
     size_t count;          /* 0: the consumer awaits nothing */
@@ -257,8 +257,8 @@ struct consumer_batch {
     int64_t after; /* the position before the page, or ATTEMPT_RETRY */
     /* For aliases: the first undelivered position, or -1 until it is read. */
     int64_t blocker;
-    struct parked *parked;     /* engine/batch/parked.h; NULL without aliases */
-    struct alias_rows *rivals; /* engine/batch/rival.h; NULL until needed */
+    struct parked *parked; /* engine/batch/parked.h; NULL without aliases */
+    struct alias_rows *contenders; /* see contender.h; NULL until needed */
     size_t parked_listed, parked_tried, parked_done;
     bool halts;        /* `row` shows a halt that is not committed yet */
     bool met_recorded; /* some message already had a row */
@@ -272,8 +272,8 @@ struct consumer_batch {
 /** How a consumer of a live host follows its topic. Written by shared.c,
  * blocked.c and step.c. Times are clock_monotonic. */
 struct consumer_live {
-    bool cache_aged; /* the applier's cache has outlived an idle period */
-    bool unsettled;  /* a shared transaction left some checkpoints behind */
+    bool cache_aged;   /* the applier's cache has outlived an idle period */
+    bool partly_saved; /* a shared transaction left some checkpoints behind */
     /* The time of the first, and the end of the last, of the pages that left
      * checkpoints unwritten (engine/step/narrow.h). */
     int64_t narrowed_at, narrowed_to;
@@ -299,7 +299,7 @@ struct consumer_recovery {
     bool turn;         /* the current page is for recovering partitions */
     bool one_by_one;   /* after a second crash: one message per transaction */
     bool logged;
-    size_t claims; /* claims whose parked messages are still suspect */
+    size_t acquisitions; /* of aliases with suspect parked messages */
     struct consumer_counted counted;
 };
 
@@ -324,7 +324,7 @@ struct consumer {
     struct consumer_options options;
     struct consumer_sources sources;
     struct consumer_declaration declaration;
-    struct consumer_stand_in stand_in;
+    struct consumer_acting_owner acting_owner;
 
     /* The partitions of this process, written by the coordinator. Cached values
      * of other partitions may be outdated. */

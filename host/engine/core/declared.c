@@ -1,6 +1,6 @@
 #include "engine/core/declared.h"
 
-#include "engine/core/stand_in.h"
+#include "engine/core/acting_owner.h"
 #include "engine/rows/code_note.h"
 #include "engine/rows/owner.h"
 
@@ -121,7 +121,7 @@ enum status declared_owns(struct consumer *c, struct diag *diag)
                                 (c->declaration.joins &&
                                  owner.consumer_id[0] == '\0');
     if (!c->declaration.superseded)
-        return stand_in_load(c, &owner, diag);
+        return acting_owner_load(c, &owner, diag);
     return diag_set(diag, STATUS_REFUSED,
                     "%s '%s' now has a different declaration than this host "
                     "loaded, from a later deployment: update the scripts, then "

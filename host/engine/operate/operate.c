@@ -134,8 +134,9 @@ struct resume {
         all_rows; /* retried or skipped by earlier transactions */
 };
 
-static enum status settle(struct operation *op, struct resume *resume,
-                          const struct letters *letters, struct diag *diag)
+static enum status retry_or_skip(struct operation *op, struct resume *resume,
+                                 const struct letters *letters,
+                                 struct diag *diag)
 {
     int64_t rows = 0;
     enum status status = resume->how->past
@@ -152,8 +153,8 @@ static enum status settle(struct operation *op, struct resume *resume,
 
 /* Retries or skips as many halted messages of the current topic as fit into one
  * transaction. */
-static enum status settle_page(struct operation *op, struct resume *resume,
-                               struct diag *diag)
+static enum status retry_or_skip_page(struct operation *op,
+                                      struct resume *resume, struct diag *diag)
 {
     const struct operate_env *env = op->env;
     const struct dead_letter_filter filter = {
@@ -174,7 +175,7 @@ static enum status settle_page(struct operation *op, struct resume *resume,
                                        DEAD_LETTER_BARE, &op->arena, &letters,
                                        diag);
     if (status == STATUS_OK)
-        status = settle(op, resume, &letters, diag);
+        status = retry_or_skip(op, resume, &letters, diag);
     resume->more = span.through != INT64_MAX;
     if (resume->more)
         resume->at.after = span.through;
@@ -183,29 +184,30 @@ static enum status settle_page(struct operation *op, struct resume *resume,
     return status;
 }
 
-static enum status settle_rest(struct operation *op, struct resume *resume,
-                               struct diag *diag)
+static enum status retry_or_skip_rest(struct operation *op,
+                                      struct resume *resume, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
     while (status == STATUS_OK && !resume->more &&
            resume->at.source < op->nsources)
-        status = settle_page(op, resume, diag);
+        status = retry_or_skip_page(op, resume, diag);
     return status;
 }
 
 /* Retries or skips as many halted messages as fit into one transaction. The
  * consumer stays halted until none is left. The last of several transactions
  * scans again from the start, because the consumer may have run in between. */
-static enum status settle_halting(struct operation *op, struct resume *resume,
-                                  struct diag *diag)
+static enum status retry_or_skip_halting(struct operation *op,
+                                         struct resume *resume,
+                                         struct diag *diag)
 {
-    enum status status = settle_rest(op, resume, diag);
+    enum status status = retry_or_skip_rest(op, resume, diag);
 
     if (status != STATUS_OK || resume->more || resume->all_messages == 0)
         return status;
     resume->at = (struct place){0, 0};
-    return settle_rest(op, resume, diag);
+    return retry_or_skip_rest(op, resume, diag);
 }
 
 /* Reads the topic's start. For a source, it uses the start that hosts have
@@ -347,7 +349,7 @@ static enum status resume_it(struct operation *op, void *arg, struct diag *diag)
         return status;
     switch (result->reason_before) {
     case HALT_APPLY_ERROR:
-        status = settle_halting(op, resume, diag);
+        status = retry_or_skip_halting(op, resume, diag);
         break;
     case HALT_MISSING_HISTORY:
         status = accept_gaps(op, result, diag);

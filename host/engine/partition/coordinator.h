@@ -7,8 +7,8 @@
  * to take the partitions assigned to this instance that are free or held by an
  * expired instance. Carrying out the plan takes a few statements, however many
  * consumers there are. Both steps run between batches. Between the two steps,
- * the caller saves its progress in the partitions to be handed over. Every
- * claim increments the lease's generation.
+ * the caller saves its progress in the partitions to be handed over. Taking a
+ * lease increments its generation.
  *
  * While every partition is with its assigned instance, a poll reads only the
  * members and one own lease per consumer. An assignment follows from the

@@ -43,7 +43,7 @@ bool recovery_take_turn(struct consumer *c, int64_t upto)
 
 void recovery_suspect_parked(struct consumer *c)
 {
-    c->recovery.claims = SIZE(RECOVERY_MESSAGES);
+    c->recovery.acquisitions = SIZE(RECOVERY_MESSAGES);
 }
 
 void recovery_begin(struct consumer *c, int partition)
@@ -56,7 +56,7 @@ void recovery_begin(struct consumer *c, int partition)
     c->recovery.retries_seen = false;
 }
 
-void recovery_settle(struct consumer *c, int64_t mark)
+void recovery_end_passed(struct consumer *c, int64_t mark)
 {
     for (int p = 0; p < c->checkpoints.reached.partitions; p++)
         if (c->checkpoints.reached.position[p] >= mark ||

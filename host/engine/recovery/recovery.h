@@ -37,7 +37,7 @@ void recovery_begin(struct consumer *consumer, int partition);
 
 /** Ends recovery in partitions that have passed their suspect messages or
  * reached the mark. */
-void recovery_settle(struct consumer *consumer, int64_t mark);
+void recovery_end_passed(struct consumer *consumer, int64_t mark);
 
 /** Whether any partition of the page is recovering. */
 bool recovery_is_of(const struct consumer *consumer, const struct poll *poll);
@@ -79,8 +79,8 @@ void recovery_passed(struct consumer *consumer, const struct poll *poll,
 enum status recovery_end(struct consumer *consumer,
                          struct diag *diag) MUST_CHECK;
 
-/** Call it after any crash. The next claims leave their parked messages to
- * retries, in which a crash counts as an attempt. */
+/** Call it after any crash. The next acquisitions of aliases leave their parked
+ * messages to retries, in which a crash counts as an attempt. */
 void recovery_suspect_parked(struct consumer *consumer);
 
 #endif

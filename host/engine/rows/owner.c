@@ -14,12 +14,12 @@
 
 /* The marks in the stored text. No version has them, so a program that does not
  * know a mark takes the owner for another declaration, and does not run. */
-#define ANY      "*" /* in place of the version */
-#define HELD     "!" /* after the version's prefix */
-#define RETIRED  "~" /* at the end */
-#define STAND_IN '?' /* replaces the character at STAND_IN_AT */
+#define ANY     "*" /* in place of the version */
+#define HELD    "!" /* after the version's prefix */
+#define RETIRED "~" /* at the end */
+#define ACTING  '?' /* replaces the character at ACTING_AT */
 
-#define STAND_IN_AT FINGERPRINT_VERSION_KEY
+#define ACTING_AT FINGERPRINT_VERSION_KEY
 
 #define RESERVED "?" /* in the column of the host name */
 
@@ -36,7 +36,7 @@ void owner_decode(struct text stored, struct owner *owner)
         owner->role = OWNER_ANY;
     else
         owner->role = stored.len > 0 ? OWNER_DEPLOYED : OWNER_NONE;
-    owner->is_stand_in = text[STAND_IN_AT] == STAND_IN;
+    owner->is_acting = text[ACTING_AT] == ACTING;
     text[strcspn(text, ANY HELD RETIRED)] = '\0';
 }
 
@@ -57,8 +57,8 @@ void owner_encode(const struct owner *owner, char stored[DIGEST_LEN + 1])
 
     memcpy(stored, owner->version, len);
     memcpy(stored + len, mark, strlen(mark) + 1);
-    if (owner->is_stand_in && len > STAND_IN_AT)
-        stored[STAND_IN_AT] = STAND_IN;
+    if (owner->is_acting && len > ACTING_AT)
+        stored[ACTING_AT] = ACTING;
 }
 
 struct owner owner_deployed(const char *consumer_id, const char *version)
@@ -113,7 +113,7 @@ bool owner_equal(const struct owner *a, const struct owner *b)
 
 bool owner_is(const struct owner *owner, const char *version)
 {
-    return owner->role == OWNER_DEPLOYED && !owner->is_stand_in &&
+    return owner->role == OWNER_DEPLOYED && !owner->is_acting &&
            strcmp(owner->version, version) == 0;
 }
 
@@ -127,7 +127,7 @@ bool owner_matches(const struct owner *owner, const char *version)
 {
     for (size_t i = 0; owner->version[i] != '\0'; i++)
         if (version[i] == '\0' || (owner->version[i] != version[i] &&
-                                   !(owner->is_stand_in && i == STAND_IN_AT)))
+                                   !(owner->is_acting && i == ACTING_AT)))
             return false;
     return true;
 }
@@ -144,7 +144,7 @@ bool owner_has_key_of(const struct owner *owner, const char *version)
 
 bool owner_has_declaration_of(const struct owner *owner, const char *version)
 {
-    return !owner->is_stand_in &&
+    return !owner->is_acting &&
            strncmp(owner->version, version, FINGERPRINT_VERSION_PREFIX) == 0;
 }
 
@@ -157,7 +157,7 @@ enum status owner_awaited_read(const struct state_table *state,
     enum status status = STATUS_OK;
 
     *awaited = (struct owner_awaited){.count = 0};
-    if (owner->is_stand_in)
+    if (owner->is_acting)
         status = state_table_list(state, AWAITED_KIND, owner->consumer_id,
                                   arena, &rows, &awaited->count, diag);
     awaited->types = types = arena_alloc(arena,

@@ -7,8 +7,9 @@
  * of its leases. A deployment raises the generation of the leases in the
  * transaction that changes the owner, and every batch checks that generation.
  *
- * Older scripts can stand in for an owner whose hosts are gone. They stop
- * before the first message of an awaited type, which only that owner handles.
+ * Older scripts can become the acting owner if the owner's hosts are gone. They
+ * stop before the first message of an awaited type, which only that owner
+ * handles.
  *
  * The owner is a row of SCRIPT_VERSIONS with the consumer's id. Every supported
  * database has that table, so the check needs no schema change.
@@ -33,7 +34,7 @@ struct owner {
     /* Empty if the consumer is not registered. */
     char consumer_id[UUID_TEXT_LEN + 1];
     enum owner_role role;
-    bool is_stand_in; /* it has awaited types */
+    bool is_acting;   /* it has awaited types */
     bool is_reserved; /* see engine/rows/reservation.h */
     /* Only a part may be known, so compare it with the functions below. */
     char version[DIGEST_LEN + 1];
@@ -52,7 +53,7 @@ void owner_encode(const struct owner *owner, char stored[DIGEST_LEN + 1]);
 /** Whether both would be stored as the same text. */
 bool owner_equal(const struct owner *a, const struct owner *b);
 
-/** Whether exactly this version is deployed, and is no stand-in. */
+/** Whether exactly this version is deployed, and not as an acting owner. */
 bool owner_is(const struct owner *owner, const char *version);
 
 /** Whether a declaration with this version may run the consumer. */
@@ -67,8 +68,8 @@ bool owner_is_known(const struct owner *owner);
 /** Whether its key function has the same text as that of `version`. */
 bool owner_has_key_of(const struct owner *owner, const char *version);
 
-/** Whether it is no stand-in, and differs from `version` at most in its code.
- */
+/** Whether it is not an acting owner, and differs from `version` at most in its
+ * code. */
 bool owner_has_declaration_of(const struct owner *owner, const char *version);
 
 struct owner_awaited {
@@ -77,7 +78,7 @@ struct owner_awaited {
     int64_t after; /* only later positions count */
 };
 
-/** Reads the awaited types into `arena`. Only a stand-in has some. */
+/** Reads the awaited types into `arena`. Only an acting owner has some. */
 enum status owner_awaited_read(const struct state_table *state,
                                const struct owner *owner, struct arena *arena,
                                struct owner_awaited *awaited,

@@ -194,7 +194,7 @@ static bool has_unsaved(const struct consumer *c)
 bool checkpoint_cache_save_is_due(const struct consumer *c, int64_t topic_start)
 {
     if (consumer_time(c->env) - c->checkpoints.saved_at >= SAVE_EVERY_US ||
-        ((c->options.own_key || !c->live.unsettled) && narrow_lags(c) &&
+        ((c->options.own_key || !c->live.partly_saved) && narrow_lags(c) &&
          clock_monotonic() - c->live.applied_at >= CONSUMER_BUSY_US))
         return has_unsaved(c);
     /* A stored checkpoint below the topic's start would look like missing

@@ -6,10 +6,10 @@
 #include "engine/batch/parked.h"
 #include "engine/batch/transaction.h"
 #include "engine/batch/units.h"
+#include "engine/core/acting_owner.h"
 #include "engine/core/attempt_slot.h"
 #include "engine/core/batch_target.h"
 #include "engine/core/observe.h"
-#include "engine/core/stand_in.h"
 #include "engine/rows/deadline.h"
 #include "engine/rows/failure_trace.h"
 #include "engine/step/fire_schedule.h"
@@ -234,7 +234,7 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
             fails(c, batch, i, row->attempts, &recorded);
             continue;
         }
-        if (stand_in_awaits(c, row->name, &recorded)) {
+        if (acting_owner_awaits(c, row->name, &recorded)) {
             waits(c, batch, i, recorded.reason);
             continue;
         }

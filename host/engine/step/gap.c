@@ -84,15 +84,15 @@ static void log_archived(const struct consumer *c, const struct buffer *files)
 }
 
 /* The files may have been restored since the checkpoints were read. */
-static enum status settle_archived(struct consumer *c, bool *settled,
+static enum status handle_archived(struct consumer *c, bool *handled,
                                    struct buffer *files, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     int64_t through;
     enum status status = archived_replay_read(
-        env->db, c->row.id, &c->options.filter, &through, settled, files, diag);
+        env->db, c->row.id, &c->options.filter, &through, handled, files, diag);
 
-    if (status != STATUS_OK || !*settled)
+    if (status != STATUS_OK || !*handled)
         return status;
     return c->options.passes_gaps
                ? archived_replay_flag(env->db, c->row.id, TOPIC_EVENT_STORE,
@@ -102,8 +102,9 @@ static enum status settle_archived(struct consumer *c, bool *settled,
 
 /* Halts the consumer or skips the gap, for all partitions, including those of
  * other processes. */
-static enum status settle(struct consumer *c, int64_t start, bool *settled,
-                          struct buffer *files, struct diag *diag)
+static enum status halt_or_pass(struct consumer *c, int64_t start,
+                                bool *handled, struct buffer *files,
+                                struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
@@ -115,20 +116,20 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
                              diag);
     /* If the state, epoch or checkpoints differ, another process has handled
      * the gap or changed the consumer. */
-    *settled = status == STATUS_OK && lock.state == CONSUMER_RUNNING &&
+    *handled = status == STATUS_OK && lock.state == CONSUMER_RUNNING &&
                lock.epoch == c->row.epoch && consumer_is_at(c, &stored);
     checkpoints_free(&stored);
-    if (!*settled)
+    if (!*handled)
         return status;
     if (c->replay.lacks_archived)
-        return settle_archived(c, settled, files, diag);
+        return handle_archived(c, handled, files, diag);
     return c->options.passes_gaps ? pass(c, start, diag) : halt(c, diag);
 }
 
-enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)
+enum status gap_handle(struct consumer *c, int64_t start, struct diag *diag)
 {
     struct buffer files = BUFFER_EMPTY;
-    bool settled = false, undone;
+    bool handled = false, undone;
     enum status status = pending_commit_wait(c->env->pending_commit, &undone,
                                              diag);
 
@@ -136,14 +137,14 @@ enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)
         status = db_begin(c->env->db, diag);
     if (status != STATUS_OK)
         return status;
-    status = settle(c, start, &settled, &files, diag);
-    if (status == STATUS_OK && settled)
+    status = halt_or_pass(c, start, &handled, &files, diag);
+    if (status == STATUS_OK && handled)
         status = db_commit(c->env->db, NULL, diag);
     db_rollback(c->env->db);
-    if (status == STATUS_OK && settled &&
+    if (status == STATUS_OK && handled &&
         (files.len > 0 || source_is_event_store(c->topic)))
         log_archived(c, &files);
-    else if (status == STATUS_OK && settled)
+    else if (status == STATUS_OK && handled)
         log_gap(c, start);
     buffer_free(&files);
     return status == STATUS_OK ? checkpoint_cache_reload(c, diag) : status;

@@ -15,7 +15,7 @@ bool gap_is_met(const struct consumer *consumer, int64_t start);
 /** Halts the consumer with MISSING_HISTORY. If the declaration allows gaps,
  * instead continues after the gap and sets `incomplete_through` in every
  * checkpoint. Uses one transaction, and logs the result. */
-enum status gap_settle(struct consumer *consumer, int64_t start,
+enum status gap_handle(struct consumer *consumer, int64_t start,
                        struct diag *diag) MUST_CHECK;
 
 #endif

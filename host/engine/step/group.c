@@ -193,13 +193,13 @@ static enum status commit(const struct group *g, struct diag *diag)
 enum status group_run(struct group *g, struct diag *diag)
 {
     const struct consumer_env *env = g->members[0].consumer->env;
-    struct diag settled;
+    struct diag commit_diag;
     enum status status = fill(g, diag);
     enum status before = pending_commit_wait(env->pending_commit, &g->outdated,
-                                             &settled);
+                                             &commit_diag);
 
     if (before != STATUS_OK)
-        *diag = settled;
+        *diag = commit_diag;
     if (g->outdated)
         status = before;
     if (status == STATUS_OK && !g->outdated && !g->repeat) {

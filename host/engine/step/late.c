@@ -162,9 +162,10 @@ static enum status record(struct consumer *c, struct recording *r,
 
 /* Records the rows at these positions, and deletes the holes up to `expired`.
  * Clears *done if the consumer no longer runs here. */
-static enum status settle(struct consumer *c, struct arena *arena,
-                          const int64_t *positions, size_t count,
-                          int64_t expired, bool *done, struct diag *diag)
+static enum status store_late_rows(struct consumer *c, struct arena *arena,
+                                   const int64_t *positions, size_t count,
+                                   int64_t expired, bool *done,
+                                   struct diag *diag)
 {
     const struct hole_owner owner = owner_of(c);
     struct checkpoint_lock lock = {.epoch = 0};
@@ -265,9 +266,9 @@ static enum status end_search(struct consumer *c, struct late_watch *w,
         return STATUS_OK;
     more = count > SIZE(LATE_BATCH_ROWS);
     if (count > 0 || w->expired > 0)
-        status = settle(c, arena, positions,
-                        more ? SIZE(LATE_BATCH_ROWS) : count,
-                        more ? 0 : w->expired, &done, diag);
+        status = store_late_rows(c, arena, positions,
+                                 more ? SIZE(LATE_BATCH_ROWS) : count,
+                                 more ? 0 : w->expired, &done, diag);
     *worked = count > 0;
     if (more)
         w->due_at = 0;

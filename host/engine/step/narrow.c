@@ -38,7 +38,7 @@ static bool keys_repeat(const struct consumer *c)
 
 static bool may_lag(const struct consumer *c, int64_t now)
 {
-    if (c->stand_in.single_owner)
+    if (c->acting_owner.single_owner)
         return false;
     if (!c->options.own_key)
         return now - c->live.narrowed_at < PLAIN_LAG_US;

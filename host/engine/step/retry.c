@@ -10,9 +10,9 @@
 #include "engine/batch/parked.h"
 #include "engine/batch/transaction.h"
 #include "engine/batch/units.h"
+#include "engine/core/acting_owner.h"
 #include "engine/core/attempt_slot.h"
 #include "engine/core/observe.h"
-#include "engine/core/stand_in.h"
 #include "engine/recovery/recovery_count.h"
 #include "engine/recovery/recovery_retry.h"
 #include "engine/rows/deadline.h"
@@ -184,7 +184,7 @@ static enum key_hold row_is_not_tried(struct consumer *c, struct retry *attempt)
     const struct undelivered_row *row = attempt->row;
     struct failure recorded;
 
-    if (stand_in_awaits(c, row->message.type, &recorded))
+    if (acting_owner_awaits(c, row->message.type, &recorded))
         return row_fails(c, attempt, attempt_of(row), &recorded);
     if (!recovery_retry_is_spent(c, row))
         return row_fails(c, attempt, attempt_of(row), row->damage);
@@ -275,7 +275,7 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
         if (!row->has_copy || fails_as_before(batch, i))
             continue;
         if (row->damage != NULL || recovery_retry_is_spent(c, row) ||
-            stand_in_awaits(c, row->message.type, &failure)) {
+            acting_owner_awaits(c, row->message.type, &failure)) {
             enum key_hold hold;
 
             if (is_behind(c, row->key)) { /* end the batch before this row */
@@ -345,8 +345,8 @@ static enum status write_traces(struct consumer *c, const struct batch *batch,
 
 /* Deletes applied and skipped rows, and updates failed ones. A DEAD_LETTER_KEY
  * also turns the waiting rows of its key into dead letters. */
-static enum status settle_rows(struct consumer *c, struct batch *batch,
-                               struct diag *diag)
+static enum status store_outcomes(struct consumer *c, struct batch *batch,
+                                  struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct text *gone = arena_alloc(&c->arena, batch->count * sizeof(*gone));
@@ -507,7 +507,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
         status = units_apply(c, &run, &pass->repeat, diag);
     batch->whole = batch->whole && c->batch.nunits == units;
     if (status == STATUS_OK && !pass->repeat)
-        status = settle_rows(c, batch, diag);
+        status = store_outcomes(c, batch, diag);
     return status;
 }
 

@@ -49,14 +49,15 @@ static bool may_share(const struct shared *shared, struct consumer *c)
     return applier_sharing(&c->applier) != APPLIER_ALONE &&
            (!alias_is_used(c) || leases_hold_all(&c->leases)) &&
            !drain_is_due(c) && c->sources.count == 1 &&
-           c->stand_in.count == 0 && !c->stand_in.single_owner && is_plain(c) &&
-           !retry_turn_comes(c) && !gap_is_met(c, shared->mark->start) &&
+           c->acting_owner.count == 0 && !c->acting_owner.single_owner &&
+           is_plain(c) && !retry_turn_comes(c) &&
+           !gap_is_met(c, shared->mark->start) &&
            clock_monotonic() >= c->live.alone_until;
 }
 
 bool shared_wants_save(const struct shared *shared, struct consumer *c)
 {
-    return ((shared->quiet && c->live.unsettled) ||
+    return ((shared->quiet && c->live.partly_saved) ||
             checkpoint_cache_save_is_due(c, shared->mark->start)) &&
            may_share(shared, c);
 }
@@ -142,7 +143,7 @@ void shared_offer(struct shared *shared, struct consumer *c)
         return;
     }
     if (member.poll.npartitions == 0) {
-        c->live.unsettled = false;
+        c->live.partly_saved = false;
         return;
     }
     add_member(shared, &member);
@@ -167,9 +168,9 @@ static void member_committed(const struct group_member *m, int64_t mark,
     for (size_t i = 0; i < m->poll.npartitions; i++)
         c->checkpoints.stored.position[m->poll.partitions[i]] = mark;
     checkpoint_cache_pass(c, mark);
-    c->live.unsettled = m->applies && m->poll.npartitions < c->leases.count;
-    c->checkpoints.saved_at = c->live.unsettled ? m->saved_at
-                                                : consumer_time(c->env);
+    c->live.partly_saved = m->applies && m->poll.npartitions < c->leases.count;
+    c->checkpoints.saved_at = c->live.partly_saved ? m->saved_at
+                                                   : consumer_time(c->env);
     if (m->took_us > SLOW_US || (slow_group && m->applies))
         stay_alone(c);
     else

@@ -4,9 +4,9 @@
 #include "engine/batch/blocked.h"
 #include "engine/batch/drain.h"
 #include "engine/batch/pending_commit.h"
+#include "engine/core/acting_owner.h"
 #include "engine/core/declared.h"
 #include "engine/core/observe.h"
-#include "engine/core/stand_in.h"
 #include "engine/recovery/recovery.h"
 #include "engine/step/checkpoint_cache.h"
 #include "engine/step/fire.h"
@@ -24,7 +24,7 @@
 
 enum status step_check(struct consumer *c, struct diag *diag)
 {
-    c->declaration.unchecked |= stand_in_is_outdated(c);
+    c->declaration.unchecked |= acting_owner_is_outdated(c);
     return c->declaration.unchecked ? declared_check_again(c, diag) : STATUS_OK;
 }
 
@@ -71,7 +71,7 @@ static enum status handle_gap(struct consumer *c, int64_t topic_start,
                               bool *worked, struct diag *diag)
 {
     *worked = true;
-    return gap_settle(c, topic_start, diag);
+    return gap_handle(c, topic_start, diag);
 }
 
 /* Handles a step in which all partitions have reached the mark. */
@@ -123,7 +123,7 @@ static void narrow(struct consumer *c, struct poll *poll)
         clock_monotonic() - c->live.applied_at >= CONSUMER_BUSY_US)
         return;
     narrow_poll(c, poll);
-    c->live.unsettled = false;
+    c->live.partly_saved = false;
     for (size_t i = 0; i < c->leases.count; i++)
         if (!poll_has(poll, (int)c->leases.mine[i]))
             c->checkpoints.reached.position[c->leases.mine[i]] = c->page
@@ -168,10 +168,10 @@ static enum status next_page(struct consumer *c,
         upto = c->replay.through;
     if (consumer_is_levelling(c) && c->retries.level_to < upto)
         upto = c->retries.level_to;
-    status = stand_in_limit(c, &upto, diag);
+    status = acting_owner_limit(c, &upto, diag);
     if (status != STATUS_OK)
         return status;
-    recovery_settle(c, mark->mark);
+    recovery_end_passed(c, mark->mark);
     recovering = recovery_take_turn(c, upto);
     if (recovering && c->recovery.one_by_one && c->batch.one_by_one == 0)
         c->batch.one_by_one = 1;
@@ -187,9 +187,9 @@ static enum status next_page(struct consumer *c,
         return status;
     if (!found && consumer_is_levelling(c))
         return end_levelling(c, worked, diag);
-    if (!found && c->stand_in.found) {
+    if (!found && c->acting_owner.found) {
         status = checkpoint_cache_save(c, diag);
-        return status == STATUS_OK ? stand_in_wait(c, diag) : status;
+        return status == STATUS_OK ? acting_owner_wait(c, diag) : status;
     }
     if (!found)
         return handle_idle(c, mark->start, worked, diag);

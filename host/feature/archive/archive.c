@@ -187,8 +187,8 @@ static enum status resume(struct archive_work *work, bool *found,
 
 /* Finishes an interrupted run first. Sets *done if the order's file is that of
  * an earlier run. */
-static enum status settle(struct archive_work *work, bool *done,
-                          struct diag *diag)
+static enum status finish_earlier_runs(struct archive_work *work, bool *done,
+                                       struct diag *diag)
 {
     struct archive_report *report = work->report;
     struct archive_record *records;
@@ -251,7 +251,7 @@ enum status archive_run(struct application *app,
     if (status == STATUS_OK && !order->dry_run)
         status = prepare(&work, diag);
     if (status == STATUS_OK)
-        status = settle(&work, &done, diag);
+        status = finish_earlier_runs(&work, &done, diag);
     if (status == STATUS_OK && !done && exists(report->path))
         status = diag_set(diag, STATUS_REFUSED,
                           "%s exists and is never overwritten; choose another "

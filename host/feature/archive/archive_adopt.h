@@ -1,7 +1,7 @@
 /*
- * Archive adopt -- lets a file stand in for the recorded ones. It compares the
- * file with the streams that the database has archived, and assigns those that
- * match to the file's own record. The restore then proceeds as for any file.
+ * Archive adopt -- lets a file replace the recorded ones. It compares the file
+ * with the streams that the database has archived, and assigns those that match
+ * to the file's own record. The restore then proceeds as for any file.
  */
 #ifndef HOST_FEATURE_ARCHIVE_ARCHIVE_ADOPT_H
 #define HOST_FEATURE_ARCHIVE_ARCHIVE_ADOPT_H

@@ -198,8 +198,8 @@ static bool fix_scale(struct db_value *value, int scale, struct arena *arena)
 
 /* SQLite keeps what a server would have cut or rounded at once: the time of a
  * value in a DATE column, and the error of a sum of doubles in a DECIMAL. */
-static void settle(const struct copy_column *c, struct db_value *value,
-                   struct arena *arena)
+static void round_to_column(const struct copy_column *c, struct db_value *value,
+                            struct arena *arena)
 {
     const struct db_shape_column *to = c->shape[COPY_TO];
     const int scale = c->limit.kind == COPY_DIGITS  ? c->limit.scale
@@ -265,7 +265,7 @@ enum status copy_value_read(struct copy_column *column, enum copy_side side,
 
     *value = column->cleared && side == COPY_FROM ? db_null()
                                                   : read_raw(row, index, arena);
-    settle(column, value, arena);
+    round_to_column(column, value, arena);
     if (value->type == DB_NULL)
         return STATUS_OK;
     /* A double is rounded before it loses digits, and a time once it is parsed.

@@ -14,7 +14,7 @@ void erasure_work_free(struct erasure_work *work)
     map_free(&work->members);
     map_free(&work->adopted);
     map_free(&work->origins);
-    map_free(&work->settled);
+    map_free(&work->accounted);
     map_free(&work->unstarted);
     buffer_free(&work->copies);
     arena_free(&work->arena);
@@ -71,11 +71,11 @@ bool erasure_work_may_own(const struct erasure_work *work, struct text id)
            (id.data != NULL && map_get(&work->links, id) == LINK_AMBIGUOUS);
 }
 
-void erasure_work_settle(struct erasure_work *work, struct text id)
+void erasure_work_account_for(struct erasure_work *work, struct text id)
 {
     bool added;
 
-    (void)map_put(&work->settled, arena_copy(&work->arena, id), 0, &added);
+    (void)map_put(&work->accounted, arena_copy(&work->arena, id), 0, &added);
 }
 
 struct erasure_topic *erasure_work_topic(struct erasure_work *work,
@@ -477,7 +477,8 @@ enum status erasure_work_write(struct erasure_work *work, const char *place,
         if (work->order->dry_run &&
             !erased_values_any(work->values, after->payload) &&
             !erased_values_any(work->values, after->metadata))
-            erasure_work_settle(work, typed_store_id(&work->arena, &after->id));
+            erasure_work_account_for(work,
+                                     typed_store_id(&work->arena, &after->id));
         values[3 * count] = db_uuid(after->id);
         values[3 * count + 1] = db_text_value(after->payload);
         values[3 * count++ + 2] = db_text_value(after->metadata);

@@ -71,7 +71,7 @@ struct erasure_work {
 
     /* What the final search need not report: the ids of rows, and by
      * projection and key, an index in `judged`. */
-    struct map settled;
+    struct map accounted;
     const struct erased_values **judged;
     size_t njudged;
     /* The tables and topics whose other rows stem from other stored events. */
@@ -139,7 +139,7 @@ bool erasure_work_owns(const struct erasure_work *work, struct text id);
 bool erasure_work_may_own(const struct erasure_work *work, struct text id);
 
 /** Keeps the final search from reporting a row again. */
-void erasure_work_settle(struct erasure_work *work, struct text id);
+void erasure_work_account_for(struct erasure_work *work, struct text id);
 
 /** Returns the topic's list, which starts empty. */
 struct erasure_topic *erasure_work_topic(struct erasure_work *work,

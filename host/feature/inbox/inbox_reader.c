@@ -282,8 +282,8 @@ static enum status use_fetch(struct inbox_reader *r, struct diag *diag)
     return f->batch.wants_cursors ? give_cursors(r, usable, diag) : STATUS_OK;
 }
 
-static enum status settle(struct inbox_reader *r, bool *worked,
-                          struct diag *diag)
+static enum status finish_fetch(struct inbox_reader *r, bool *worked,
+                                struct diag *diag)
 {
     const struct connector_batch *batch = &r->fetch.batch;
     enum status status = STATUS_OK;
@@ -351,7 +351,7 @@ enum status inbox_reader_step(struct inbox_reader *r, bool *worked,
         r->generation = r->leases.generation[0];
     }
     if (r->fetched)
-        status = settle(r, worked, diag);
+        status = finish_fetch(r, worked, diag);
     if (r->fetched || inbox_reader_delay(r) > 0)
         return status;
     return start_fetch(r, diag);

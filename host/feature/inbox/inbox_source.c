@@ -200,7 +200,8 @@ enum inbox_overlap inbox_source_overlap(const struct inbox_declaration *inbox,
     return overlap;
 }
 
-static enum status on_rival(void *arg, struct db_rows *row, struct diag *diag)
+static enum status on_other_reader(void *arg, struct db_rows *row,
+                                   struct diag *diag)
 {
     char name[1024];
 
@@ -225,8 +226,8 @@ enum status inbox_source_check_group(const struct inbox_env *env,
 
     if (status == STATUS_OK && usable && has_group(inbox))
         status = db_rows_each(env->db,
-                              DB_BIND_ALL(SQL_INBOX_MARKS_RIVAL, params),
-                              on_rival, NULL, diag);
+                              DB_BIND_ALL(SQL_INBOX_MARKS_OTHER_READER, params),
+                              on_other_reader, NULL, diag);
     arena_free(&arena);
     return status;
 }

@@ -3,11 +3,11 @@
 #include "base/telemetry/span.h"
 #include "driver/db/db_cluster.h"
 #include "driver/db/db_meter.h"
+#include "feature/jobs/job_collisions.h"
 #include "feature/jobs/job_commit.h"
 #include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_input.h"
-#include "feature/jobs/job_rivals.h"
 
 /* A transaction starts no further job after running this long. */
 #define HANDLERS_US (CLOCK_SECOND / 20)
@@ -26,7 +26,7 @@
 struct step {
     int64_t until; /* monotonic; the end of the step */
     bool decided;  /* the step has decided the outcome of a job */
-    struct job_rivals rivals;
+    struct job_collisions collisions;
     struct pass *unread; /* all ready jobs, until their input is loaded */
     struct job_commit commit;
 };
@@ -223,10 +223,10 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
     enum status status = p->applier.ops->begin(p->applier.self, db, p->units,
                                                p->count, 0, diag);
 
-    for (size_t i = 0;
-         status == STATUS_OK && i < p->count && p->step->rivals.count == 0 &&
-         (i == 0 || (clock_monotonic() < until && !batch->isolates &&
-                     !db_is_crowded(db)));
+    for (size_t i = 0; status == STATUS_OK && i < p->count &&
+                       p->step->collisions.count == 0 &&
+                       (i == 0 || (clock_monotonic() < until &&
+                                   !batch->isolates && !db_is_crowded(db)));
          i++) {
         struct task *task = p->tasks[i];
         bool fresh = task->journal.count == 0;
@@ -252,7 +252,7 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
             return STATUS_FAILED;
         task->done = verdict == APPLY_DONE;
         if (task->done)
-            status = job_rivals_find(&p->step->rivals, diag);
+            status = job_collisions_find(&p->step->collisions, diag);
         else if (!task->journal.suspended)
             fail(p, task);
     }
@@ -262,9 +262,9 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
 static enum status commit(struct pass *p, struct diag *diag)
 {
     const struct typed_env *env = p->batch->env;
-    struct job_rivals *rivals = &p->step->rivals;
+    struct job_collisions *collisions = &p->step->collisions;
     struct jobs done = {.count = 0}, others = {.count = 0};
-    const bool cut = rivals->count > 0;
+    const bool cut = collisions->count > 0;
     enum status status;
 
     for (size_t i = 0; i < p->count; i++)
@@ -279,7 +279,7 @@ static enum status commit(struct pass *p, struct diag *diag)
             job_failing_end(&done.items[i], 0);
     status = job_store_write(env, JOB_UPDATE, &others, diag);
     if (status == STATUS_OK)
-        status = job_rivals_expose(rivals, diag);
+        status = job_collisions_expose(collisions, diag);
     if (status == STATUS_OK)
         status = p->applier.ops->finish(p->applier.self, env->db, &p->failure,
                                         diag);
@@ -292,8 +292,8 @@ static enum status commit(struct pass *p, struct diag *diag)
     for (size_t i = 0; i < p->count; i++)
         if (p->tasks[i]->done)
             complete(p, p->tasks[i]);
-    for (size_t i = 0; i < rivals->count; i++)
-        rivals->found[i]->state = TASK_GONE;
+    for (size_t i = 0; i < collisions->count; i++)
+        collisions->found[i]->state = TASK_GONE;
     /* The other half of a split batch must not overtake the jobs that this
      * transaction has left out. */
     if (cut)
@@ -359,7 +359,7 @@ static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
     if (began && status != STATUS_OK && !p->explained)
         explain(p, status, diag);
     db_rollback(db);
-    p->step->rivals.count = 0;
+    p->step->collisions.count = 0;
     for (size_t i = 0; i < p->count; i++)
         p->tasks[i]->done = false;
     if (began)
@@ -412,9 +412,10 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
     struct arena *arena = batch->env->arena;
     struct step step = {
         .until = clock_monotonic() + STEP_US,
-        .rivals = {.batch = batch, .tasks = tasks, .ntasks = count},
-        .commit = {
-            .batch = batch, .rivals = &step.rivals, .poll = batch->poll}};
+        .collisions = {.batch = batch, .tasks = tasks, .ntasks = count},
+        .commit = {.batch = batch,
+                   .collisions = &step.collisions,
+                   .poll = batch->poll}};
     struct pass p = {
         .batch = batch,
         .step = &step,

@@ -34,7 +34,7 @@ static enum status queue_completion(const struct job_commit *c,
                                     const struct jobs *done, struct diag *diag)
 {
     const struct typed_env *env = c->batch->env;
-    enum status status = job_rivals_reclaim(c->rivals, diag);
+    enum status status = job_collisions_reclaim(c->collisions, diag);
 
     if (status == STATUS_OK)
         status = job_detail_update(env, done, diag);

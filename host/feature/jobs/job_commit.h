@@ -7,11 +7,11 @@
 #ifndef HOST_FEATURE_JOBS_JOB_COMMIT_H
 #define HOST_FEATURE_JOBS_JOB_COMMIT_H
 
-#include "feature/jobs/job_rivals.h"
+#include "feature/jobs/job_collisions.h"
 
 struct job_commit {
     const struct job_batch *batch;
-    struct job_rivals *rivals;
+    struct job_collisions *collisions;
     struct job_poll *poll; /* NULL: the next poll is not read */
     bool plain;            /* the handlers' statements travel alone */
     /* Results of a failed commit. */

@@ -224,8 +224,9 @@ static enum status write_traces(struct job_lane *lane, struct diag *diag)
 
 /* Records failures, returns the jobs that did not start to the queue, and
  * renews the leases of the remaining jobs. */
-static enum status settle(struct job_lane *lane, struct job_progress *progress,
-                          struct diag *diag)
+static enum status store_outcomes(struct job_lane *lane,
+                                  struct job_progress *progress,
+                                  struct diag *diag)
 {
     struct jobs rows = {.count = 0};
     bool needed = false;
@@ -282,16 +283,16 @@ static bool has_blocking_call(const struct job_lane *lane)
 
 /* A retry needs the keys of all sent requests, so they are saved first. Jobs
  * whose requests are only held keep their leases while the keys are locked. */
-static enum status save_and_settle(struct job_lane *lane,
-                                   struct job_progress *progress,
-                                   struct diag *diag)
+static enum status store_keys_and_outcomes(struct job_lane *lane,
+                                           struct job_progress *progress,
+                                           struct diag *diag)
 {
     enum status saved = call_store_save(lane->calls, diag);
     enum status status = STATUS_OK;
 
     if (saved == STATUS_OK ||
         (saved == STATUS_CONFLICT && !has_blocking_call(lane)))
-        status = settle(lane, progress, diag);
+        status = store_outcomes(lane, progress, diag);
     return status == STATUS_OK ? saved : status;
 }
 
@@ -479,7 +480,7 @@ static enum status run_claimed(struct job_lane *lane, struct job_poll *poll,
                           : 2 * (int64_t)batch.started;
     job_throttle_succeed(&lane->throttle, (int64_t)batch.completed);
     if (status == STATUS_OK)
-        status = save_and_settle(lane, progress, diag);
+        status = store_keys_and_outcomes(lane, progress, diag);
     compact(lane);
     return status;
 }
@@ -536,7 +537,7 @@ enum status job_lane_release(struct job_lane *lane, struct diag *diag)
     }
     /* A job that stayed claimed would lose an attempt when its lease ends. */
     (void)!call_store_save(lane->calls, &ignored);
-    return settle(lane, &unused, diag);
+    return store_outcomes(lane, &unused, diag);
 }
 
 void job_lane_note_outage(struct job_lane *lane)

@@ -37,8 +37,8 @@ static enum status deploy_routes(void *arg, struct diag *diag)
 }
 
 /* Makes the scripts the owner of their typed events and schedules. */
-static enum status claim_jobs(const struct deployment *deployment,
-                              struct diag *diag)
+static enum status activate_jobs(const struct deployment *deployment,
+                                 struct diag *diag)
 {
     struct application *app = deployment->app;
     const struct script *script = deployment->script;
@@ -60,9 +60,9 @@ static enum status claim_jobs(const struct deployment *deployment,
 
 /* Adds the schedules that a later deployment has removed, and the typed events
  * that it has given further listeners. */
-static enum status add_job_rivals(struct application *app,
-                                  struct contest_rivals *rivals,
-                                  struct diag *diag)
+static enum status count_superseded(struct application *app,
+                                    struct contest_superseded *superseded,
+                                    struct diag *diag)
 {
     const struct schedule_declarations *list = script_schedules(app->script);
     struct arena arena = ARENA_EMPTY;
@@ -75,14 +75,15 @@ static enum status add_job_rivals(struct application *app,
     for (size_t i = 0; status == STATUS_OK && i < routes.count; i++)
         if (i == 0 ||
             strcmp(routes.items[i].type, routes.items[i - 1].type) != 0)
-            contest_count_rival(
-                rivals, "event type",
+            contest_count_superseded(
+                superseded, "event type",
                 typed_find(env.types, text_of(routes.items[i].type))->name);
     if (status == STATUS_OK && list->count > 0)
         status = schedule_store_list(&env, &rows, diag);
     for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
         if (schedule_store_find(&rows, list->items[i].name) == NULL)
-            contest_count_rival(rivals, "schedule", list->items[i].name);
+            contest_count_superseded(superseded, "schedule",
+                                     list->items[i].name);
     arena_free(&arena);
     return status;
 }
@@ -98,8 +99,8 @@ const struct feature jobs_feature = {
     .deploy.plan[FEATURE_BEFORE_ARCHIVES] = job_types_inspect,
     .deploy.plan[FEATURE_BEFORE_CONTRACTS] = plan_jobs_listeners,
     .deploy.record = record_roster,
-    .deploy.claim = claim_jobs,
-    .deploy.rivals = add_job_rivals,
+    .deploy.activate = activate_jobs,
+    .deploy.superseded = count_superseded,
     .tasks = (const struct host_task *const[]){&host_intake_task,
                                                &host_jobs_task, NULL},
     .status = &status_jobs_part,

@@ -263,9 +263,9 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
 /* --- outcomes ------------------------------------------------------------- */
 
 /* Ends the claim on the rows that still have the claim's token. */
-static enum status settle_rows(const struct foreign_work *work,
-                               const struct text *ids, size_t count, bool sent,
-                               struct diag *diag)
+static enum status end_claim(const struct foreign_work *work,
+                             const struct text *ids, size_t count, bool sent,
+                             struct diag *diag)
 {
     struct source *source = work->source;
     const struct foreign_table *table = &source->rows.table;
@@ -286,14 +286,14 @@ static enum status settle_rows(const struct foreign_work *work,
     /* The foreign table now records the delivery. */
     if (sent && update->text.data != NULL)
         return write_claims(source, DB_DELETE, held.items, held.count, diag);
-    return db_write(source->outbox->db, DB_BIND_ALL(SQL_CLAIMS_SETTLE, params),
+    return db_write(source->outbox->db, DB_BIND_ALL(SQL_CLAIMS_END, params),
                     diag);
 }
 
 /* Without `in_table`, only the claim records the failure. */
-static enum status settle_failure(const struct foreign_work *work,
-                                  const struct relay_failure *failure,
-                                  bool in_table, struct diag *diag)
+static enum status store_failure(const struct foreign_work *work,
+                                 const struct relay_failure *failure,
+                                 bool in_table, struct diag *diag)
 {
     const struct source *source = work->source;
     const struct outbox *outbox = source->outbox;
@@ -320,30 +320,30 @@ static size_t least(size_t a, size_t b)
 }
 
 /* The rows are numbered in the order sent, released, failed. */
-static enum status settle_range(const struct foreign_work *work, size_t from,
-                                size_t to, struct diag *diag)
+static enum status store_range(const struct foreign_work *work, size_t from,
+                               size_t to, struct diag *diag)
 {
     const struct relay_outcome *o = work->arg;
     size_t released = o->nsent, failed = released + o->nreleased;
     enum status status = STATUS_OK;
 
     if (from < least(to, released)) {
-        status = settle_rows(work, o->sent + from, least(to, released) - from,
-                             true, diag);
+        status = end_claim(work, o->sent + from, least(to, released) - from,
+                           true, diag);
         from = released;
     }
     if (status == STATUS_OK && from < least(to, failed)) {
-        status = settle_rows(work, o->released + (from - released),
-                             least(to, failed) - from, false, diag);
+        status = end_claim(work, o->released + (from - released),
+                           least(to, failed) - from, false, diag);
         from = failed;
     }
     for (; status == STATUS_OK && from < to; from++)
-        status = settle_failure(work, &o->failed[from - failed], true, diag);
+        status = store_failure(work, &o->failed[from - failed], true, diag);
     return status;
 }
 
-static enum status settle_aside(const struct foreign_work *work, size_t row,
-                                const char *why, struct diag *diag)
+static enum status store_aside(const struct foreign_work *work, size_t row,
+                               const char *why, struct diag *diag)
 {
     const struct source *source = work->source;
     const struct relay_outcome *o = work->arg;
@@ -352,7 +352,7 @@ static enum status settle_aside(const struct foreign_work *work, size_t row,
     struct diag error;
 
     if (row >= failed)
-        return settle_failure(work, &o->failed[row - failed], false, diag);
+        return store_failure(work, &o->failed[row - failed], false, diag);
     if (why == NULL) /* the claim expires, and the row is tried again */
         return STATUS_OK;
     diag_set(&error, STATUS_FAILED, "%s: %s",
@@ -364,7 +364,7 @@ static enum status settle_aside(const struct foreign_work *work, size_t row,
               "outbox '%s' parked the row %s: %s", source->declared->name,
               sent ? o->sent[row].data : o->released[row - o->nsent].data,
               error.message);
-    return settle_failure(
+    return store_failure(
         work,
         &(struct relay_failure){.id = sent ? o->sent[row]
                                            : o->released[row - o->nsent],
@@ -373,14 +373,14 @@ static enum status settle_aside(const struct foreign_work *work, size_t row,
         false, diag);
 }
 
-static enum status settle(void *self, const struct relay_claim *claim,
-                          const struct relay_outcome *outcome,
-                          struct diag *diag)
+static enum status store_outcomes(void *self, const struct relay_claim *claim,
+                                  const struct relay_outcome *outcome,
+                                  struct diag *diag)
 {
     struct source *source = self;
     struct relay_outcome copy = *outcome;
-    const struct foreign_work work = {&source->rows, source,      claim, &copy,
-                                      settle_range,  settle_aside};
+    const struct foreign_work work = {&source->rows, source,      claim,
+                                      &copy,         store_range, store_aside};
 
     arena_reset(&source->arena);
     return foreign_work_run(&work, copy.nsent + copy.nreleased + copy.nfailed,
@@ -474,7 +474,7 @@ enum status foreign_source_open(const struct outbox *outbox,
     static const struct relay_source_ops ops = {
         .scan = scan,
         .claim = claim_rows,
-        .settle = settle,
+        .store_outcomes = store_outcomes,
         .prune = prune,
         .close = close_source,
     };

@@ -87,7 +87,8 @@ static enum status step_relay(struct host *host, struct relay *relay,
 
 /* Stores the outcomes of the lane's sends. If that fails, the messages are sent
  * again. */
-static void settle_lane(struct host *host, const struct publishing_lane *lane)
+static void store_lane_outcomes(struct host *host,
+                                const struct publishing_lane *lane)
 {
     struct host_consumer *hosted;
     struct diag ignored;
@@ -119,7 +120,7 @@ static void close_lanes(void *self, int64_t timeout_us)
     for (size_t i = 0; timeout_us != HOST_DISCARDS && i < publishing->count;
          i++) {
         sender_stop(publishing->lanes[i].sender, until);
-        settle_lane(own->host, &publishing->lanes[i]);
+        store_lane_outcomes(own->host, &publishing->lanes[i]);
         (void)!sender_end_wait(publishing->lanes[i].sender, &ignored);
     }
     publishing_close(publishing);

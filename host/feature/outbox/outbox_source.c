@@ -130,9 +130,9 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
     return db_end(source->db, status, diag);
 }
 
-static enum status settle(void *self, const struct relay_claim *claim,
-                          const struct relay_outcome *outcome,
-                          struct diag *diag)
+static enum status store_outcomes(void *self, const struct relay_claim *claim,
+                                  const struct relay_outcome *outcome,
+                                  struct diag *diag)
 {
     const struct source *source = self;
     const struct db_value token = db_uuid(claim->token);
@@ -186,7 +186,7 @@ struct relay_source outbox_source(const struct outbox *outbox,
     static const struct relay_source_ops ops = {
         .scan = scan,
         .claim = claim_rows,
-        .settle = settle,
+        .store_outcomes = store_outcomes,
         .prune = prune,
         .close = mem_free,
     };

@@ -43,7 +43,7 @@ enum status publishing_open(struct application *app, void (*wake)(void *),
                             void *wake_data, struct publishing *out,
                             struct diag *diag) MUST_CHECK;
 
-/** Interrupts the senders. Unsettled claims expire. */
+/** Interrupts the senders. Claims without a stored outcome expire. */
 void publishing_close(struct publishing *publishing);
 
 /** Reads which publishers are paused. */

@@ -34,7 +34,7 @@ struct relay {
     /* A reading of the database's clock, and the monotonic time of that
      * reading. */
     int64_t clock_at, clock_read_at;
-    int64_t settled;
+    int64_t stored_as_sent;
     struct diag error;
 };
 
@@ -114,12 +114,12 @@ static enum status claim(struct relay *relay, struct diag *diag)
     return status;
 }
 
-static enum status settle(struct relay *relay, struct diag *diag)
+static enum status store_outcomes(struct relay *relay, struct diag *diag)
 {
     if (relay->batch.count == 0)
         return STATUS_OK;
-    return relay_batch_settle(&relay->batch, now_of(relay), &relay->settled,
-                              diag);
+    return relay_batch_store_outcomes(&relay->batch, now_of(relay),
+                                      &relay->stored_as_sent, diag);
 }
 
 static void send_job(void *data)
@@ -132,13 +132,13 @@ static void send_job(void *data)
 static void remote_job(void *data)
 {
     struct relay *relay = data;
-    enum status status = settle(relay, &relay->error);
+    enum status status = store_outcomes(relay, &relay->error);
 
     if (status == STATUS_OK)
         status = claim(relay, &relay->error);
     if (status == STATUS_OK && relay->batch.count > 0) {
         relay_batch_send(&relay->batch);
-        status = settle(relay, &relay->error);
+        status = store_outcomes(relay, &relay->error);
     }
     relay->error.status = status;
 }
@@ -247,14 +247,14 @@ static void back_off(struct relay *relay)
 static enum status finish(struct relay *relay, struct diag *diag)
 {
     bool remote = relay->options.source.ops->remote;
-    enum status status = remote ? STATUS_OK : settle(relay, diag);
+    enum status status = remote ? STATUS_OK : store_outcomes(relay, diag);
 
     if (status == STATUS_OK)
         status = sender_record(relay->options.sender, diag);
     if (status != STATUS_OK)
         return status;
     relay->started = false;
-    relay->sent = relay->settled;
+    relay->sent = relay->stored_as_sent;
     if (remote && relay->error.status != STATUS_OK) {
         back_off(relay);
         return STATUS_OK;

@@ -1,7 +1,7 @@
 /*
- * Relay -- drains one source into one publisher: scan, claim, send, settle. The
- * host calls it between the batches of its consumers. Sending happens on the
- * sender's thread, with no transaction open.
+ * Relay -- drains one source into one publisher: scan, claim, send, store the
+ * outcomes. The host calls it between the batches of its consumers. Sending
+ * happens on the sender's thread, with no transaction open.
  */
 #ifndef HOST_FEATURE_OUTBOX_RELAY_H
 #define HOST_FEATURE_OUTBOX_RELAY_H
@@ -49,13 +49,13 @@ void relay_prune_soon(struct relay *relay);
 /** Microseconds until relay_step has work; INT64_MAX while it is sending. */
 int64_t relay_delay(const struct relay *relay);
 
-/** Settles the finished batch and starts the next one. Only transient errors of
- * the host's database are returned; other errors are logged, and the step is
- * retried later. */
+/** Stores the outcomes of the finished batch and starts the next one. Only
+ * transient errors of the host's database are returned; other errors are
+ * logged, and the step is retried later. */
 enum status relay_step(struct relay *relay, bool *worked,
                        struct diag *diag) MUST_CHECK;
 
-/** The number of messages that the relay has sent and settled. */
+/** The number of messages that the relay has stored as sent. */
 int64_t relay_sent(const struct relay *relay);
 
 /** Whether the relay has sent all it can since the last relay_wake. It waits

@@ -146,8 +146,8 @@ static void log_failure(const struct relay_batch *batch,
                   publisher->retry.attempts, failure.error);
 }
 
-enum status relay_batch_settle(struct relay_batch *batch, int64_t now,
-                               int64_t *sent, struct diag *diag)
+enum status relay_batch_store_outcomes(struct relay_batch *batch, int64_t now,
+                                       int64_t *sent, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     size_t count = batch->count;
@@ -172,8 +172,8 @@ enum status relay_batch_settle(struct relay_batch *batch, int64_t now,
         else if (item->claimed)
             outcome.released[outcome.nreleased++] = item->row->id;
     }
-    status = batch->source.ops->settle(batch->source.self, &batch->claim,
-                                       &outcome, diag);
+    status = batch->source.ops->store_outcomes(batch->source.self,
+                                               &batch->claim, &outcome, diag);
     arena_free(&arena);
     if (status != STATUS_OK)
         return status;

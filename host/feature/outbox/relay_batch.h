@@ -37,7 +37,8 @@ void relay_batch_send(struct relay_batch *batch);
 
 /** Stores the outcomes and adds the number of sent messages to *sent. It can be
  * repeated after a failure. */
-enum status relay_batch_settle(struct relay_batch *batch, int64_t now,
-                               int64_t *sent, struct diag *diag) MUST_CHECK;
+enum status relay_batch_store_outcomes(struct relay_batch *batch, int64_t now,
+                                       int64_t *sent,
+                                       struct diag *diag) MUST_CHECK;
 
 #endif

@@ -101,8 +101,8 @@ static ssize_t write_masked(void *arg, const char *data, size_t len)
     struct masked_stream *stream = arg;
 
     buffer_append(&stream->held, data, len);
-    return release(stream,
-                   secrets_settled(stream->secrets, buffer_text(&stream->held)))
+    return release(stream, secrets_safe_prefix(stream->secrets,
+                                               buffer_text(&stream->held)))
                ? (ssize_t)len
                : 0;
 }

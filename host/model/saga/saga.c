@@ -126,12 +126,12 @@ static enum alias_owner saga_resolve(void *self, const struct unit *unit,
     return saga_association_resolve(&s->batch, unit, key);
 }
 
-static bool saga_next_claim(void *self, size_t *at, struct text *alias,
-                            int64_t *since)
+static bool saga_next_acquired(void *self, size_t *at, struct text *alias,
+                               int64_t *since)
 {
     const struct saga *s = self;
 
-    return saga_association_next_claim(&s->batch, at, alias, since);
+    return saga_association_next_acquired(&s->batch, at, alias, since);
 }
 
 /* --- one event --------------------------------------------------------------
@@ -402,7 +402,7 @@ struct saga *saga_new(const struct saga_batch_options *options)
     if (options->declaration->nassociations > 0) {
         s->ops.resolve = saga_resolve;
         s->ops.add = saga_add;
-        s->ops.next_claim = saga_next_claim;
+        s->ops.next_acquired = saga_next_acquired;
     }
     return s;
 }

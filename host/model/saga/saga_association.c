@@ -1,6 +1,6 @@
 #include "model/saga/saga_association.h"
 
-#include "engine/batch/rival.h"
+#include "engine/batch/contender.h"
 #include "model/saga/saga_batch.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
@@ -21,7 +21,7 @@ struct saga_association {
     bool released;
     bool completed; /* as stored; a slot of the batch is more recent */
     bool dirty;
-    int restarts; /* of its saga when it was claimed */
+    int restarts; /* of its saga when it was acquired */
     struct text since_source;
     int64_t since_position;
 };
@@ -146,7 +146,7 @@ enum status saga_association_load(struct saga_batch *b, struct db *db,
     return status;
 }
 
-/* Whether the instance that claimed the value was replaced since. */
+/* Whether the instance that acquired the value was replaced since. */
 static bool is_former(const struct saga_batch *b,
                       const struct saga_association *a)
 {
@@ -233,8 +233,8 @@ static bool takes_early(const struct saga_association *a)
 
 /* Only the first owner of a value receives the events that arrived early. After
  * a release, earlier events are late events of the prior owner. */
-static void claim(struct saga_batch *b, size_t index,
-                  const struct handler_call *call)
+static void acquire(struct saga_batch *b, size_t index,
+                    const struct handler_call *call)
 {
     struct saga_association *a = &b->associations.items[index];
     int64_t since = takes_early(a) ? 0 : call->message->position;
@@ -257,7 +257,7 @@ static enum status change_one(struct saga_batch *b,
                               struct failure *failure, struct diag *diag)
 {
     const struct declaration *d = call->declaration;
-    struct text rival = TEXT_NONE;
+    struct text contender = TEXT_NONE;
     bool added, owned, own;
     size_t index = add(b, asked->declared,
                        alias_of(b, asked->declared, asked->value), &added);
@@ -267,12 +267,12 @@ static enum status change_one(struct saga_batch *b,
 
     if (status == STATUS_OK && !asked->releases && !is_owned(b, a) &&
         !is_touched(&b->associations, index) && b->associations.unit != NULL)
-        status = rival_find(b->associations.unit,
-                            takes_early(a) ? a->alias : TEXT_NONE, a->value,
-                            &rival, diag);
+        status = contender_find(b->associations.unit,
+                                takes_early(a) ? a->alias : TEXT_NONE, a->value,
+                                &contender, diag);
     if (status != STATUS_OK)
         return status;
-    if (rival.data != NULL) {
+    if (contender.data != NULL) {
         failure_set(failure, false, "unique",
                     "%s:%d: saga '%.*s' cannot take %s%.*s "
                     "'%.*s' yet, "
@@ -282,7 +282,7 @@ static enum status change_one(struct saga_batch *b,
                     d->file, d->line, TEXT_ARGS(call->key),
                     takes_early(a) ? "the waiting events of " : "",
                     TEXT_ARGS(asked->declared->name), TEXT_ARGS(a->value),
-                    TEXT_ARGS(rival));
+                    TEXT_ARGS(contender));
         return STATUS_FAILED;
     }
     owned = is_owned(b, a);
@@ -291,7 +291,7 @@ static enum status change_one(struct saga_batch *b,
         touch(b, index);
         a->released = true;
     } else if (!asked->releases && !owned) {
-        claim(b, index, call);
+        acquire(b, index, call);
     } else if (!asked->releases && !own) {
         failure_set(failure, false, "unique",
                     "%s:%d: saga '%.*s' cannot be associated with %.*s '%.*s', "
@@ -316,8 +316,8 @@ enum status saga_association_change(struct saga_batch *b,
     return status;
 }
 
-bool saga_association_next_claim(const struct saga_batch *b, size_t *at,
-                                 struct text *alias, int64_t *since)
+bool saga_association_next_acquired(const struct saga_batch *b, size_t *at,
+                                    struct text *alias, int64_t *since)
 {
     const struct saga_associations *all = &b->associations;
     const struct saga_association *a;

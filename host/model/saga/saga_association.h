@@ -49,9 +49,9 @@ enum status saga_association_change(struct saga_batch *batch,
                                     const struct handler_saga *saga,
                                     struct failure *failure,
                                     struct diag *diag) MUST_CHECK;
-/** Implements applier_ops.next_claim. */
-bool saga_association_next_claim(const struct saga_batch *batch, size_t *at,
-                                 struct text *alias, int64_t *since);
+/** Implements applier_ops.next_acquired. */
+bool saga_association_next_acquired(const struct saga_batch *batch, size_t *at,
+                                    struct text *alias, int64_t *since);
 
 /** Queues the changed rows. */
 enum status saga_association_save(struct saga_batch *batch, struct db *db,

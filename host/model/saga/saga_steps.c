@@ -202,8 +202,8 @@ static void await(struct saga_steps *steps, struct saga_steps_turn *turn,
 }
 
 /* Stops waiting for the row's reply, and sets its state. */
-static void settle(struct saga_steps_turn *turn, struct saga_step_row *row,
-                   enum saga_step_state state)
+static void end_wait(struct saga_steps_turn *turn, struct saga_step_row *row,
+                     enum saga_step_state state)
 {
     row->state = state;
     row->deadline_at = 0;
@@ -350,7 +350,7 @@ void saga_steps_cancel(struct saga_steps *steps, struct text by,
         buffer_printf(&reason, "cancelled by " TEXT_FORMAT, TEXT_ARGS(by));
         if (text_equal(by, SAGA_STEPS_OPERATOR))
             saga_step_action_add(steps, row, SAGA_ACTION_CANCEL);
-        settle(turn, row, SAGA_STEP_TIMED_OUT);
+        end_wait(turn, row, SAGA_STEP_TIMED_OUT);
         row->reason = arena_copy(steps->arena, buffer_text(&reason));
         buffer_free(&reason);
         go_back(steps, turn);
@@ -391,7 +391,7 @@ static struct saga_step_row *replace(struct saga_steps *steps,
     next.round = newest(steps, row->step)->round + 1;
     next.answered_at = newest_of(steps, row->step, &row->command_id)
                            ->answered_at;
-    settle(turn, row, SAGA_STEP_REPLACED);
+    end_wait(turn, row, SAGA_STEP_REPLACED);
     row->reason = replaced_by(steps, next.round);
     return add_row(steps, &next);
 }
@@ -491,7 +491,7 @@ static void succeed(struct saga_steps *steps, struct saga_steps_turn *turn,
         row->answered_at = steps->now;
         if (obey_mark(steps, turn, row))
             return;
-        settle(turn, row, SAGA_STEP_SUCCEEDED);
+        end_wait(turn, row, SAGA_STEP_SUCCEEDED);
         row->reason = TEXT_NONE;
         go_on(steps, turn, step_after(steps, row));
     } else if (row->state == SAGA_STEP_FAILED || row->answered_at == 0) {
@@ -521,7 +521,7 @@ static void decline(struct saga_steps *steps, struct saga_steps_turn *turn,
     if (!awaits_reply(row)) {
         decline_late(steps, turn, row);
     } else if (!rule_of(steps, row)->retriable) {
-        settle(turn, row, SAGA_STEP_FAILED);
+        end_wait(turn, row, SAGA_STEP_FAILED);
         row->answered_at = steps->now;
         row->reason = arena_copy(steps->arena, type);
         go_back(steps, turn);
@@ -538,7 +538,7 @@ static void undone(struct saga_steps *steps, struct saga_steps_turn *turn,
 {
     if (!awaits_confirmation(row))
         return;
-    settle(turn, row, SAGA_STEP_COMPENSATED);
+    end_wait(turn, row, SAGA_STEP_COMPENSATED);
     row->compensated_at = steps->now;
     go_back(steps, turn);
 }
@@ -729,7 +729,7 @@ static void give_up_waiting(struct saga_steps *steps,
     else
         snprintf(text, sizeof(text), "no answer within %" PRId64 " ms",
                  timeout / 1000);
-    settle(turn, row, SAGA_STEP_TIMED_OUT);
+    end_wait(turn, row, SAGA_STEP_TIMED_OUT);
     row->reason = arena_copy(steps->arena, text_of(text));
     go_back(steps, turn);
 }

@@ -153,7 +153,7 @@ void handler_sql_join(struct handler_sql *sql, bool on)
     sql->joined = on;
 }
 
-enum status handler_sql_claim(struct handler_sql *sql, struct diag *diag)
+enum status handler_sql_require_own(struct handler_sql *sql, struct diag *diag)
 {
     sql->needs_own = true;
     if (!sql->joined)
@@ -262,7 +262,7 @@ static enum status write_buffer(struct handler_sql *sql, struct diag *diag)
                : sql->buffer.write_all(sql->buffer.self, diag);
 }
 
-enum status handler_sql_settle(struct handler_sql *sql, struct diag *diag)
+enum status handler_sql_flush_buffer(struct handler_sql *sql, struct diag *diag)
 {
     enum status status = write_buffer(sql, diag);
 

@@ -116,14 +116,14 @@ bool handler_sql_call_carries(const struct handler_sql *sql);
 /** Whether the batch has queued or sent a statement that writes or locks. */
 bool handler_sql_may_lock(const struct handler_sql *sql);
 /** Whether any call so far could have noticed other consumers in its
- * transaction: by a result, or by handler_sql_claim. */
+ * transaction: by a result, or by handler_sql_require_own. */
 bool handler_sql_needs_own(const struct handler_sql *sql);
 /** Sets whether the transaction is a group's. */
 void handler_sql_join(struct handler_sql *sql, bool on);
 /** Call it before an effect outside the database. In a group, it fails the
  * transaction with CONFLICT. */
-enum status handler_sql_claim(struct handler_sql *sql,
-                              struct diag *diag) MUST_CHECK;
+enum status handler_sql_require_own(struct handler_sql *sql,
+                                    struct diag *diag) MUST_CHECK;
 /** Whether the call has sent a statement that writes or locks, judging by the
  * statement's text. */
 bool handler_sql_call_wrote(const struct handler_sql *sql);
@@ -170,8 +170,8 @@ enum status handler_sql_ahead_done(struct handler_sql *sql, enum status status,
 /** Counts a buffered command for handler_sql_call_wrote. */
 void handler_sql_note_command(struct handler_sql *sql);
 /** Empties the buffer, before an effect outside the database. */
-enum status handler_sql_settle(struct handler_sql *sql,
-                               struct diag *diag) MUST_CHECK;
+enum status handler_sql_flush_buffer(struct handler_sql *sql,
+                                     struct diag *diag) MUST_CHECK;
 /** Takes the status of work that was done for several calls. A failure belongs
  * to none of them, so it fails the transaction. */
 enum status handler_sql_repeat(struct handler_sql *sql, enum status status,

@@ -8,7 +8,7 @@
 
 /* The statements use this table name as a placeholder, so that tests can
  * prepare them. */
-#define STAND_IN " ${outbox_table}"
+#define PLACEHOLDER_TABLE " ${outbox_table}"
 
 struct db_shape typed_store_shape(const struct typed_env *env,
                                   const struct typed_table *table)
@@ -65,7 +65,8 @@ static struct db_sql statement(const struct typed_env *env,
                                const struct typed_layout *layout, size_t table)
 {
     struct text raw = catalog_raw(db_dialect(env->db), which);
-    const char *at = memmem(raw.data, raw.len, STAND_IN, strlen(STAND_IN));
+    const char *at = memmem(raw.data, raw.len, PLACEHOLDER_TABLE,
+                            strlen(PLACEHOLDER_TABLE));
     struct buffer out = BUFFER_EMPTY;
     struct db_sql sql;
 
@@ -81,7 +82,7 @@ static struct db_sql statement(const struct typed_env *env,
     db_print_name(env->db, typed_store_shape(env, &layout->tables[table]).name,
                   &out);
     buffer_append_string(&out, which == SQL_TYPED_PAGE ? ")" : "");
-    at += strlen(STAND_IN);
+    at += strlen(PLACEHOLDER_TABLE);
     buffer_append(&out, at, (size_t)(text_end(raw) - at));
     if (which == SQL_TYPED_ROWS && table > 0)
         buffer_append_string(&out, " ORDER BY event_parent, event_item");

@@ -38,7 +38,7 @@ static void host_free(struct host *host)
     mem_free(host);
 }
 
-/* A deployment claims its consumers last, so that a host that cannot start
+/* A deployment activates its consumers last, so that a host that cannot start
  * takes no consumers from running hosts. */
 enum status host_start_all(struct host *host,
                            const struct deployment *deployment,
@@ -59,7 +59,7 @@ enum status host_start_all(struct host *host,
     if (status == STATUS_OK)
         status = host_tasks_open(host, true, diag);
     if (status == STATUS_OK && host->env.deploying)
-        status = deployment_claim(deployment, diag);
+        status = deployment_activate(deployment, diag);
     host->env.deploying = false;
     return status;
 }

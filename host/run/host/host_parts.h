@@ -176,8 +176,8 @@ static inline bool host_awaits_repair(const struct host *host,
            diag->blame == BLAME_HOST;
 }
 
-/** Starts the consumers and tasks, and then claims them unless `deployment` is
- * NULL. */
+/** Starts the consumers and tasks, and then activates them unless `deployment`
+ * is NULL. */
 enum status host_start_all(struct host *host,
                            const struct deployment *deployment,
                            struct diag *diag) MUST_CHECK;

@@ -78,7 +78,7 @@ static enum status note_refusal(struct host *host, struct diag *diag)
         log_write(&app->log, LOG_ERROR, NULL, "%s", diag->message);
     r->refusal = *diag;
     r->retry_at = clock_monotonic() + app->settings->lease_duration_us;
-    return deployment_claim_features(
+    return deployment_activate_features(
         &(struct deployment){.app = app, .script = app->script}, diag);
 }
 

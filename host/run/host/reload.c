@@ -130,7 +130,7 @@ enum status host_switch(struct host *host, struct script *script,
         return status;
     host_tasks_close(host, HOST_RELOADS);
     if (!terms->checked)
-        status = deployment_claim(&deployment, diag);
+        status = deployment_activate(&deployment, diag);
     if (status != STATUS_OK)
         return status; /* the next round opens the tasks again */
     /* Errors of the new scripts must not be suppressed as repeats. */

@@ -1,5 +1,5 @@
 /*
- * Monitor -- a thread that stands in for the supervisor in a host without
+ * Monitor -- a thread that does the supervisor's work in a host without
  * workers. It notifies the service manager, reaps orphans and answers SIGHUP.
  */
 #ifndef HOST_RUN_SUPERVISOR_MONITOR_H

@@ -13,7 +13,7 @@
 #define RESTART_CAP_US   (10 * CLOCK_SECOND)
 
 /* A worker that ran this long is not in a crash loop. */
-#define SETTLED_US (10 * CLOCK_SECOND)
+#define STABLE_US (10 * CLOCK_SECOND)
 
 /* Longest wait for the previous exit to be recorded before a restart. */
 #define EXIT_RECORD_US      (2 * CLOCK_SECOND)
@@ -408,7 +408,7 @@ void worker_process_restart(struct worker_process *worker)
     int64_t wait;
 
     if (worker->ready_at != 0 &&
-        clock_monotonic() - worker->ready_at > SETTLED_US)
+        clock_monotonic() - worker->ready_at > STABLE_US)
         backoff_reset(&worker->backoff);
     wait = backoff_next(&worker->backoff);
     worker->exit_record_until = clock_monotonic() + wait + EXIT_RECORD_US;

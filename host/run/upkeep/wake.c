@@ -93,7 +93,7 @@ static void try_open(struct wake *wake, int64_t now)
 }
 
 /* Resets the backoff and logs the recovery. */
-static void settle(struct wake *wake)
+static void note_recovery(struct wake *wake)
 {
     backoff_reset(&wake->backoff);
     if (wake->error_logged)
@@ -115,7 +115,7 @@ static bool hear(struct wake *wake, int64_t now)
         return false;
     status = listener_take(wake->listener, &heard, &diag);
     if (status == STATUS_OK && listener_hears(wake->listener)) {
-        settle(wake);
+        note_recovery(wake);
         return heard;
     }
     if (status == STATUS_OK && now - wake->opened_at >= WAIT_TIMEOUT_US &&

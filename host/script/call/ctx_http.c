@@ -520,7 +520,7 @@ int ctx_http(lua_State *L)
                           "ctx:http: a handler may make at most %d calls; emit "
                           "an event for each instead",
                           CALLS_MAX);
-    if (handler_sql_claim(code->call->sql, &diag) != STATUS_OK)
+    if (handler_sql_require_own(code->call->sql, &diag) != STATUS_OK)
         return lua_call_raise_host(L, &diag);
     site.position = ++scope->calls;
     take_request(code, L, client, &request);
@@ -532,7 +532,8 @@ int ctx_http(lua_State *L)
     handler_sql_deadline(code->call->sql,
                          site.blocks ? limits_of(L)->deadline : 0);
     /* A suspended handler runs again in a new transaction. */
-    if (site.blocks && handler_sql_settle(code->call->sql, &diag) != STATUS_OK)
+    if (site.blocks &&
+        handler_sql_flush_buffer(code->call->sql, &diag) != STATUS_OK)
         return lua_call_raise_host(L, &diag);
     left = limits_of(L)->deadline - clock_monotonic();
     if (site.blocks && request.timeout_us > left)

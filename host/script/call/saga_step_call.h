@@ -26,7 +26,7 @@ size_t saga_step_call_function(const struct handler_saga *saga);
 void saga_step_call_take_choice(lua_State *L, struct handler_job *job,
                                 int function);
 
-/** Pushes a stand-in for an event, which raises an error when it is read. */
+/** Pushes a placeholder for an event, which raises an error when it is read. */
 void saga_step_call_push_lost_event(lua_State *L);
 
 #endif

@@ -66,8 +66,8 @@ static size_t next_collection(const struct limits *limits)
 }
 
 /* Some of the memory in use may be garbage, and an allocator cannot run the
- * collector. The limit can therefore be exceeded by half until limits_settle
- * collects and checks it. */
+ * collector. The limit can therefore be exceeded by half until
+ * limits_enforce_memory collects and checks it. */
 static bool may_grow(const struct limits *limits, size_t by)
 {
     size_t most = limits->memory;
@@ -121,7 +121,7 @@ void limits_collect(lua_State *L)
     } while (limits->used + (limits->memory >> 6) < before);
 }
 
-void limits_settle(lua_State *L)
+void limits_enforce_memory(lua_State *L)
 {
     struct limits *limits = limits_of(L);
 
@@ -267,7 +267,7 @@ static void hook(lua_State *L, lua_Debug *at)
     }
     check_time(L, limits);
     if (limits->overdrawn)
-        limits_settle(L);
+        limits_enforce_memory(L);
     if (limits_is_deep(limits)) {
         limits->deep = true;
         /* Check on every instruction, so that a script that catches the error
@@ -377,7 +377,7 @@ void limits_check(lua_State *L)
 {
     check_time(L, limits_of(L));
     if (limits_of(L)->overdrawn)
-        limits_settle(L);
+        limits_enforce_memory(L);
 }
 
 void limits_spent(lua_State *L)

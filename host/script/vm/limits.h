@@ -40,7 +40,7 @@ struct limits {
     size_t memory;     /* memory limit in bytes */
     size_t used;       /* bytes the state holds */
     size_t collect_at; /* bytes in use that start a collection */
-    bool overdrawn;    /* `used` passed `memory`; see limits_settle */
+    bool overdrawn;    /* `used` passed `memory`; see limits_enforce_memory */
     bool strict;       /* no overdraft, to test failing allocations */
     lua_State *main;
     int64_t deadline; /* monotonic time; INT64_MAX between calls */
@@ -101,7 +101,7 @@ void limits_collect(lua_State *L);
 /** Call if `overdrawn` is set. Collects garbage, and raises an error if live
  * data exceeds the limit. The hook calls this function; explicit calls cover
  * compiled code and the end of a call, where no hook runs. */
-void limits_settle(lua_State *L);
+void limits_enforce_memory(lua_State *L);
 
 /** Raises an error if the deadline has passed. C loops call it every few
  * thousand steps. */

@@ -368,9 +368,9 @@ static int collect(lua_State *L)
     return 0;
 }
 
-static int settle(lua_State *L)
+static int enforce_memory(lua_State *L)
 {
-    limits_settle(L);
+    limits_enforce_memory(L);
     return 0;
 }
 
@@ -448,7 +448,7 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
         raised = code != 0;
         memory = code == LUA_ERRMEM;
         if (limits->overdrawn && lua_checkstack(L, 2) != 0)
-            run_raw(L, settle, NULL);
+            run_raw(L, enforce_memory, NULL);
     }
     if (raised || memory || state->host_failed || limits->expired ||
         limits->refused) {

@@ -244,9 +244,9 @@ static enum status pend(struct db *db, const char *topic,
     return end(db, topic, detector, status, diag);
 }
 
-static enum status settle(struct db *db, const char *topic,
-                          const struct mark_detector *detector,
-                          const struct watch *watch, struct diag *diag)
+static enum status confirm(struct db *db, const char *topic,
+                           const struct mark_detector *detector,
+                           const struct watch *watch, struct diag *diag)
 {
     const struct db_value params[] = {db_string(topic),
                                       db_integer(watch->mark.mark),
@@ -257,8 +257,8 @@ static enum status settle(struct db *db, const char *topic,
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(db, DB_BIND_ALL(SQL_MARK_SETTLE, params), DB_ANY_ROWS,
-                          0, diag);
+        status = db_queue(db, DB_BIND_ALL(SQL_MARK_CONFIRM, params),
+                          DB_ANY_ROWS, 0, diag);
     return end(db, topic, detector, status, diag);
 }
 
@@ -315,7 +315,7 @@ static enum status ask(struct db *db, const char *topic,
     if (status == STATUS_OK && count == 0) {
         *again = true;
         detector->asked_at = 0;
-        status = settle(db, topic, detector, watch, diag);
+        status = confirm(db, topic, detector, watch, diag);
     } else if (status == STATUS_OK) {
         blocked_by_holders(watch, holders.data, &sentence);
         set_blocked(detector, &sentence);

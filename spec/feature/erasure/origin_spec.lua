@@ -24,7 +24,7 @@ dialect.each(function(database)
     return list
   end
   local function count(from, text) return (select(2, erasure.dump(rig)[from]:gsub(text, ""))) end
-  local function settle()
+  local function drain()
     rig:run()
     rig:relay()
   end
@@ -57,7 +57,7 @@ dialect.each(function(database)
       rig:append("O-" .. i, "Named", { customer = "C-" .. i, name = "Other" })
       rig:append("O-" .. i, "Added", { item = "Brown boots" })
     end
-    settle()
+    drain()
     local before = erasure.dump(rig)
     local report = rig.host:forget "C-1"
     assert.same({ { "outbox mail 1" }, "done", { "members Named -" } },
@@ -74,7 +74,7 @@ dialect.each(function(database)
       end]] .. [[add(moontide.saga "letter" { id = moontide.by "order", starts = { "Named" }, on = {
         Named = function(saga, event) saga.state.to = event.payload.name:match "%S+$"; saga:complete() end } })]])
     rig:append("C-1", "Named", { customer = "C-1", name = "Renée Smith", order = "O-1" })
-    settle()
+    drain()
     rig.host:forget "C-1"
     assert.same({ '["Dear customer"]', "{}", "{}" }, texts("payload", "OUTBOX"))
     assert.same({ "{}" }, texts("state_json", "SAGA_INSTANCES"))
@@ -231,7 +231,7 @@ dialect.each(function(database)
         on = { Named = function(saga, event) saga.state.name = event.payload.name end } })]],
       { capture = { max_rows = 1 } })
     for i = 1, 3 do rig.host:emit("Named", { customer = "C-" .. i, name = "Name " .. i }, { key = "C-" .. i }) end
-    settle()
+    drain()
     for _ = 1, 2 do rig:run_program() end
     assert.equal(1, rig.app:count "EVENT_CAPTURE_RECORDS")
     assert.same({ "outbox mail 1", "read-models seen -", "read-models seen 1", "sagas visit 1" },

@@ -116,7 +116,7 @@ dialect.each(function(database)
         assert.same({ { A = "3 2 1 4 5 6", B = "7 8" }, {} }, { seen(), rig:waiting() })
       end)
 
-      it("keeps the turns of a value whose first claim fails, in batches of " .. batch, function()
+      it("keeps the turns of a value whose first acquisition fails, in batches of " .. batch, function()
         start { batch = batch }
         give {
           { order = "A", take = "S", broken = true }, { shipment = "S", done = true }, { shipment = "T" },
@@ -130,7 +130,7 @@ dialect.each(function(database)
         assert.same({ { A = "1 2", B = "4 5", C = "6 3" }, {} }, { seen(), rig:waiting() })
       end)
 
-      it("settles a failing early event before the next event, in batches of " .. batch, function()
+      it("handles a failing early event before the next event, in batches of " .. batch, function()
         start { batch = batch, policy = "dead_letter" }
         give {
           { shipment = "S", broken = true }, { shipment = "S", drop = "S" }, { order = "A", take = "S" },
@@ -335,7 +335,7 @@ dialect.each(function(database)
         rig:open()
       end
 
-      it("blames a crash on the early event, not on its claim #slow", function()
+      it("blames a crash on the early event, not on the event that acquires it #slow", function()
         start { policy = "dead_letter" }
         rig.app:configure "partitions = 12, workers = 2, grants = { 'os' }"
         rig:append_all {

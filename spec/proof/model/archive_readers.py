@@ -59,18 +59,18 @@ class ArchiveReaders(Archives):
             self.follow_source()
         return step, result
 
-    def is_settled(self) -> bool:
+    def is_complete(self) -> bool:
         progress = self.progress[KEEPS_ROWS]
         return not (progress.replays or progress.incomplete)
 
     def rebuild_key(self) -> Check:
         stream = self.any_stream("account")
-        if not self.is_settled() or stream[1] not in self.readers[KEEPS_ROWS].rows:
+        if not self.is_complete() or stream[1] not in self.readers[KEEPS_ROWS].rows:
             return self.run()
         return ["rebuild_key", stream[1]], "archived" if self.lacks(stream) else True
 
     def diff(self) -> Check:
-        if not self.is_settled():
+        if not self.is_complete():
             return self.run()
         return ["diff"], "archived" if self.needs(self.readers[KEEPS_ROWS]) else True
 

@@ -22,7 +22,7 @@ class Associate(Operation):
     holds: bool
 
     def run(self, call: Call) -> None:
-        call.data.claims.append((f"{self.name}={call.message.value}", self.holds))
+        call.data.alias_changes.append((f"{self.name}={call.message.value}", self.holds))
 
     def lua(self) -> str:
         return f'saga:{"associate" if self.holds else "dissociate"}("{self.name}", value)'
@@ -86,7 +86,7 @@ class AssociationModel(SagaModel):
     def is_awaited(self, alias: str) -> bool:
         return alias not in self.owners and alias.partition("=")[0] not in self.ignoring
 
-    def has_rival(self, alias: str, key: str) -> bool:
+    def has_contender(self, alias: str, key: str) -> bool:
         """Whether another saga's undelivered event may be the first to associate the value."""
         parked = [entry.position for entry in self.entries if entry.key == PREFIX + alias]
         before = min(self.current, max(parked, default=0)) if self.is_awaited(alias) else 0
@@ -155,16 +155,16 @@ class AssociationModel(SagaModel):
 
     def keep(self, key: str, data: Data) -> None:
         changed: dict[str, Owner] = {}
-        for alias, holds in data.claims:
+        for alias, holds in data.alias_changes:
             owner = changed.get(alias) or self.owner(alias)
             if owner and owner.key == key:
                 changed[alias] = Owner(key, owner.since, released=not holds)
-            elif holds and (owner or self.has_rival(alias, key)):
+            elif holds and (owner or self.has_contender(alias, key)):
                 raise Failure("unique")
             elif holds:
                 changed[alias] = Owner(key, 0 if self.is_awaited(alias) else self.current)
         self.owners |= changed
-        data.claims = []
+        data.alias_changes = []
         super().keep(key, data)
         for entry in self.entries:
             owner = changed.get(entry.key.removeprefix(PREFIX))

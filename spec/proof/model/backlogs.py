@@ -77,8 +77,8 @@ class Backlogs:
         self.sagas |= {saga: ["due"] for saga in ids}
         return ["deadlines", events], self.sagas | {"retried": len(ids)}
 
-    def claims(self) -> Check:
-        """A retried letter claims a parked event, which must not overtake a waiting retry."""
+    def acquisitions(self) -> Check:
+        """A retried letter acquires a parked event, which must not overtake a waiting retry."""
         numbers, events = self.numbers(), []
         for n in numbers:
             types = ["Opened", "Labelled", *["Weighed"] * self.random.randint(0, 1),
@@ -92,7 +92,7 @@ class Backlogs:
         checks = [self.add(), self.subscribe()]
         actions: list[Callable[[], Check]] = [
             self.rebuild, self.rebuild, self.rebuild_keys, self.side_by_side, self.jobs,
-            self.letters, self.deadlines, self.claims] * ROUNDS
+            self.letters, self.deadlines, self.acquisitions] * ROUNDS
         for action in self.random.sample(actions, len(actions)):
             checks += [self.add()] if len(self.items) < len(STREAMS) * 2 / 3 else []
             checks.append(action())

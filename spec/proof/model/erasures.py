@@ -168,7 +168,7 @@ def strangers(report: dict[str, Any], customer: str, dump: Dump) -> Iterator[str
 def judge(before: Dump, reports: dict[str, Any], after: Dump) -> Iterator[str]:
     """Yields the violations of one run, which has a report for each of its subjects."""
     erased = [customer for customer, report in reports.items() if not report["refused"]]
-    # A customer who was forgotten earlier no longer has a claim to the city.
+    # A customer who was forgotten earlier no longer shares the city.
     gone = {row["subject_value"] for row in before.get("moontide_erasures", []) if erased}
     now = values(after)
     for place, value in values(before).items():

@@ -24,7 +24,7 @@ def violations(target: product.Target, steps: list[erasures.Step]) -> list[str]:
         environment["DATABASE_URL"] = target.server or f"sqlite:{name}/model.db"
         (folder / "handlers").mkdir()
         (folder / "labels.sql").write_text(LABELS)
-        (folder / "plan.json").write_text(json.dumps({"steps": [*steps, ["settle"]]}))
+        (folder / "plan.json").write_text(json.dumps({"steps": [*steps, ["drain"]]}))
         (folder / "moontide.conf.lua").write_text(
             f"return {{ partitions = 3, {product.SETTINGS} }}")
         done = subprocess.run(

@@ -163,7 +163,7 @@ local function remedy(entry, subject)
 end
 
 --- Ends all work, follows the remedies and resumes the requests, until none is left.
-function steps.settle()
+function steps.drain()
   for _ = 1, 8 do
     for _ = 1, 2 do
       for role in pairs(versions) do steps.operate("resume", role) end

@@ -10,7 +10,7 @@ from delivery import Entry, Policy
 from facts import Facts, Undefined
 from state import Failure, World
 
-# Added to the positions of the second source, so that no claim is too late for its events.
+# Added to the positions of the second source, so that no acquisition is too late for its events.
 SECOND_SOURCE = 1000
 
 

@@ -66,7 +66,7 @@ class Data:
     ended: bool = False
     deadlines: dict[int, Deadline] = dataclasses.field(default_factory=dict)
     rounds: list[Any] = dataclasses.field(default_factory=list)  # of steps.py
-    claims: list[tuple[str, bool]] = dataclasses.field(default_factory=list)
+    alias_changes: list[tuple[str, bool]] = dataclasses.field(default_factory=list)
     jobs: list[Job] = dataclasses.field(default_factory=list)
     recorded: list[Job] = dataclasses.field(default_factory=list)  # a new job for each typed event
 

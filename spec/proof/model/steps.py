@@ -149,7 +149,7 @@ class Turn:
         run_all(body, self.call)
         self.call.data.notes.append(self.call.notes)
 
-    def settle(self, index: int, state: str) -> None:
+    def end_wait(self, index: int, state: str) -> None:
         self.rounds[index] = self.rounds[index]._replace(state=state)
         self.call.data.deadlines.pop(STEP_DEADLINE, None)
 
@@ -193,7 +193,7 @@ class Turn:
                 if item.state in ("SUCCEEDED", "TIMED_OUT") and item.step.compensation]
         if left:
             index = max(left, key=lambda other: self.rounds[other].step.number)
-            self.settle(index, "COMPENSATING")
+            self.end_wait(index, "COMPENSATING")
             self.send(index)
         elif not self.call.data.ended:
             self.end("Cancelled")
@@ -205,18 +205,18 @@ class Turn:
 
     def confirm(self, index: int) -> None:
         if self.rounds[index].state in AWAITS_CONFIRMATION:
-            self.settle(index, "COMPENSATED")
+            self.end_wait(index, "COMPENSATED")
             self.backward()
         else:
             self.rounds[index] = self.rounds[index]._replace(succeeded=True)
-            self.settle(index, "SUCCEEDED")
+            self.end_wait(index, "SUCCEEDED")
             self.forward()
 
     def decline(self, index: int) -> None:
         if self.rounds[index].step.role == "retriable":
             self.rounds[index] = self.rounds[index]._replace(state="OVERDUE", declined=True)
         else:
-            self.settle(index, "FAILED")
+            self.end_wait(index, "FAILED")
             self.backward()
 
     def reply(self, index: int, answer: int) -> None:
@@ -231,13 +231,13 @@ class Turn:
     def time_out(self, index: int) -> None:
         item = self.rounds[index]
         if item.state in AWAITS_REPLY and item.step.role == "plain":
-            self.settle(index, "TIMED_OUT")
+            self.end_wait(index, "TIMED_OUT")
             self.backward()
             return
         if item.state in AWAITS_REPLY:
-            self.settle(index, "OVERDUE")
+            self.end_wait(index, "OVERDUE")
         elif item.compensation_sends >= self.saga.retry.attempts:
-            self.settle(index, "STUCK")
+            self.end_wait(index, "STUCK")
         self.send(index)
 
 

@@ -101,14 +101,14 @@ static enum status publish(void *arg, struct transport_batch *batch,
         if (fault == FAULT_LOSE_BEFORE)
             return outage(diag);
         if (fault == FAULT_CONFLICT) {
-            transport_settle(batch, send, CONNECTOR_REJECTED, "try again");
+            transport_set_outcome(batch, send, CONNECTOR_REJECTED, "try again");
             continue;
         }
         accept_message(session->endpoint->destination, send->event,
                        batch->arena);
         if (fault_after(fault))
             return transport_timeout(diag);
-        transport_settle(batch, send, CONNECTOR_SENT, NULL);
+        transport_set_outcome(batch, send, CONNECTOR_SENT, NULL);
     }
     return STATUS_OK;
 }

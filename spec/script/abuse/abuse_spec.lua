@@ -135,14 +135,14 @@ dialect.each(function(database)
           app:ok("run", "--until-idle")
           app:append(list, "--batch", "100")
           host = app:start("run", { env = { ASAN_OPTIONS = UNWATCHED } })
-          local function settled()
+          local function drained()
             return app.db:value [[SELECT count(*) FROM CONSUMERS c
                 WHERE c.halt_reason IS NULL AND EXISTS (SELECT 1 FROM CONSUMER_CHECKPOINTS k
                   WHERE k.consumer_id = c.id AND coalesce(k.position, 0) < 21)]] == "0"
               and app.db:value [[SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES
                 WHERE status IN ('FAILED', 'WAITING')]] == "0"
           end
-          process.wait_until(settled, 120, function()
+          process.wait_until(drained, 120, function()
             return "the end of all hostile messages:\n" .. host:err()
           end)
         end)

@@ -341,7 +341,7 @@ static void an_error_behind_the_first_rows_is_told_when_it_is_met(void **state)
     need_sequence(f, 1, 5001);
     raw_run(f, "CREATE TABLE t (a INT) ENGINE = InnoDB");
     raw_run(f, "INSERT INTO t VALUES (1), (2)");
-    for (int settled = 0; settled < 2; settled++) {
+    for (int buffered = 0; buffered < 2; buffered++) {
         enum status status = STATUS_OK;
 
         begin(f);
@@ -353,7 +353,7 @@ static void an_error_behind_the_first_rows_is_told_when_it_is_met(void **state)
             status = db_query(f->db, DB_BIND(&sql), &rows, &f->diag);
         }
         if (status == STATUS_OK) {
-            if (settled == 1)
+            if (buffered == 1)
                 assert_int_equal(number(f, "SELECT 7"), 7);
             while ((status = db_next(rows, &more, &f->diag)) == STATUS_OK &&
                    more)

@@ -9,8 +9,8 @@
 #define USUAL 40000
 
 /* The size that batches reach on a server with these costs. */
-static size_t settle(struct batch_target *t, size_t size, int64_t fixed_us,
-                     int64_t each_us)
+static size_t converge(struct batch_target *t, size_t size, int64_t fixed_us,
+                       int64_t each_us)
 {
     for (int i = 0; i < 200; i++)
         size = batch_target_size(t, USUAL, size, size,
@@ -36,8 +36,8 @@ static void batches_stay_large_on_a_slow_server(void **state)
     struct batch_target t = {0};
 
     (void)state;
-    assert_in_range(settle(&t, 500, 1000, 100), 380, 390);
-    assert_in_range(settle(&t, 390, 60000, 100), 1190, 1210);
+    assert_in_range(converge(&t, 500, 1000, 100), 380, 390);
+    assert_in_range(converge(&t, 390, 60000, 100), 1190, 1210);
 }
 
 static void a_batch_shrinks_only_if_that_makes_it_quicker(void **state)
@@ -46,9 +46,9 @@ static void a_batch_shrinks_only_if_that_makes_it_quicker(void **state)
     size_t size = 1, messages = 0;
 
     (void)state;
-    assert_in_range(settle(&commit, 1, 600000, 100), 5900, 6100);
+    assert_in_range(converge(&commit, 1, 600000, 100), 5900, 6100);
     assert_int_equal(batch_target_size(&commit, USUAL, 500, 1, 2000), 500);
-    assert_in_range(settle(&commit, 500, 1000, 100), 380, 390);
+    assert_in_range(converge(&commit, 500, 1000, 100), 380, 390);
     for (int i = 0; i < 170; i++) {
         size = batch_target_size(&handler, USUAL, size, size,
                                  (int64_t)size * 600000);

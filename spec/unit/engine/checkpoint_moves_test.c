@@ -68,7 +68,7 @@ static void subscribe(struct ground *g, struct members *members)
     }
     commit(g->f);
     members->owner = arrive(g);
-    settle(g);
+    converge(g);
 }
 
 static enum status move(struct ground *g, const struct members *members,

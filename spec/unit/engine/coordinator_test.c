@@ -31,7 +31,7 @@ static void an_arrival_gets_its_share_and_nothing_else_moves(void **state)
 
     balance(g, a);
     b = arrive(g);
-    settle(g);
+    converge(g);
     for (int n = 0; n < CONSUMERS; n++) {
         assert_int_equal(a->leases[n].count, PARTITIONS / 2);
         assert_int_equal(b->leases[n].count, PARTITIONS / 2);
@@ -39,7 +39,7 @@ static void an_arrival_gets_its_share_and_nothing_else_moves(void **state)
             holders[n][p] = holder_of(g, n, p);
     }
     c = arrive(g);
-    settle(g);
+    converge(g);
     for (int n = 0; n < CONSUMERS; n++) {
         assert_int_equal(c->leases[n].count, PARTITIONS / 3);
         for (int p = 0; p < PARTITIONS; p++) {
@@ -85,7 +85,7 @@ static void what_a_lapsed_one_holds_is_taken_over(void **state)
     struct ground *g = *state;
     struct instance *a = arrive(g), *b = arrive(g);
 
-    settle(g);
+    converge(g);
     assert_int_equal(b->leases[0].count, PARTITIONS / 2);
     expire(g, a);
     balance(g, b);
@@ -103,7 +103,7 @@ static void what_a_lapsed_one_holds_is_taken_over(void **state)
                      2);
     (void)poll_leases(g, a);
     assert_int_equal(a->leases[0].count, 0);
-    settle(g);
+    converge(g);
     assert_int_equal(a->leases[0].count, PARTITIONS / 2);
 }
 
@@ -126,7 +126,7 @@ static void one_that_leaves_lets_go_of_everything(void **state)
     struct ground *g = *state;
     struct instance *a = arrive(g), *b = arrive(g);
 
-    settle(g);
+    converge(g);
     ok(g->f, coordinator_leave(&a->coordinator, &g->f->diag));
     assert_int_equal(a->leases[0].count, 0);
     assert_int_equal(number(g->f, "SELECT count(*) FROM PARTITION_INSTANCES"),
@@ -146,7 +146,7 @@ static void partitions_that_belong_together_have_one_holder(void **state)
     for (int n = 0; n < 3; n++)
         for (int c = 0; c < CONSUMERS; c++)
             g->instances[n].consumers[c].together = true;
-    settle(g);
+    converge(g);
     for (int c = 0; c < CONSUMERS; c++) {
         int holder = holder_of(g, c, 0);
 
@@ -164,7 +164,7 @@ static void a_heartbeat_carries_several_instances(void **state)
     int64_t refreshed;
     bool acts;
 
-    settle(g);
+    converge(g);
     expire(g, a);
     expire(g, b);
     ok(g->f,
@@ -186,7 +186,7 @@ static void a_lease_that_is_locked_is_left_for_the_next_time(void **state)
     int locked = -1;
     bool servers = (db_abilities(g->f->db) & DB_CAN_MANY_HOSTS) != 0;
 
-    settle(g);
+    converge(g);
     for (int p = 0; p < PARTITIONS; p++)
         if (leases_hold(&a->leases[0], p))
             locked = p;
@@ -231,7 +231,7 @@ static void a_lapsed_one_whose_row_is_locked_is_taken_over(void **state)
 
     if ((db_abilities(g->f->db) & DB_CAN_MANY_HOSTS) == 0)
         return; /* such a transaction would block all writers */
-    settle(g);
+    converge(g);
     expire(g, a);
     begin(g->f);
     snprintf(text, sizeof(text),
@@ -262,7 +262,7 @@ static void what_lives_again_is_not_taken(void **state)
     const char *id = a->coordinator.id;
     int64_t refreshed;
 
-    settle(g);
+    converge(g);
     expire(g, a);
     assert_true(poll_leases(g, b));
     ok(g->f,
@@ -282,7 +282,7 @@ static void what_was_held_meanwhile_is_not_taken(void **state)
     struct ground *g = *state;
     struct instance *a = arrive(g), *b, *c;
 
-    settle(g);
+    converge(g);
     expire(g, a);
     c = arrive(g);
     assert_true(poll_leases(g, c));
@@ -309,7 +309,7 @@ static void raise_generation(struct ground *g, const char *where)
     ok(g->f, db_script(g->f->db, text_of(text), DB_HOST, &g->f->diag));
 }
 
-static void a_settled_instance_notices_a_fence_at_its_next_poll(void **state)
+static void a_converged_instance_notices_a_fence_at_its_next_poll(void **state)
 {
     struct ground *g = *state;
     struct instance *both[] = {arrive(g), arrive(g)};
@@ -318,7 +318,7 @@ static void a_settled_instance_notices_a_fence_at_its_next_poll(void **state)
     for (size_t n = 0; n < 2; n++) {
         struct leases *leases = &both[n]->leases[1];
 
-        settle(g);
+        converge(g);
         assert_true(both[n]->coordinator.short_polls > 0);
         snprintf(where, sizeof(where),
                  "consumer_name = 'totals' AND instance_id = '%s'",
@@ -332,13 +332,13 @@ static void a_settled_instance_notices_a_fence_at_its_next_poll(void **state)
     }
 }
 
-static void a_settled_instance_reads_its_other_leases_rarely(void **state)
+static void a_converged_instance_reads_its_other_leases_rarely(void **state)
 {
     struct ground *g = *state;
     struct instance *a = arrive(g);
     int polls = 0;
 
-    settle(g);
+    converge(g);
     raise_generation(g, "partition_no = 5");
     for (; a->leases[0].generation[5] == 1 && polls < 100; polls++)
         assert_false(poll_leases(g, a));
@@ -373,8 +373,8 @@ int main(void)
         EVERYWHERE(a_lapsed_one_whose_row_is_locked_is_taken_over),
         EVERYWHERE(what_lives_again_is_not_taken),
         EVERYWHERE(what_was_held_meanwhile_is_not_taken),
-        EVERYWHERE(a_settled_instance_notices_a_fence_at_its_next_poll),
-        EVERYWHERE(a_settled_instance_reads_its_other_leases_rarely),
+        EVERYWHERE(a_converged_instance_notices_a_fence_at_its_next_poll),
+        EVERYWHERE(a_converged_instance_reads_its_other_leases_rarely),
         EVERYWHERE(polls_slow_down_to_the_rebalance_interval),
     };
 

@@ -11,7 +11,7 @@
 static const struct form {
     const char *stored;
     enum owner_role role;
-    bool is_stand_in, allows, allows_other_code;
+    bool is_acting, allows, allows_other_code;
 } forms[] = {
     {"", OWNER_NONE, false, true, true},
     {"*", OWNER_ANY, false, true, true},
@@ -35,7 +35,7 @@ static void each_stored_form_keeps_its_meaning_and_its_text(void **state)
 
         owner_decode(text_of(form->stored), &owner);
         assert_int_equal(owner.role, form->role);
-        assert_int_equal(owner.is_stand_in, form->is_stand_in);
+        assert_int_equal(owner.is_acting, form->is_acting);
         assert_int_equal(owner_allows(&owner, VERSION), form->allows);
         assert_int_equal(owner_allows(&owner, OTHER_CODE),
                          form->allows_other_code);
@@ -57,7 +57,7 @@ static void a_new_role_is_stored_as_earlier_releases_stored_it(void **state)
     owner_encode(&owner, stored);
     assert_string_equal(stored, "0123456789abcdef0123456~");
     owner.role = OWNER_HELD;
-    owner.is_stand_in = true;
+    owner.is_acting = true;
     owner_encode(&owner, stored);
     assert_string_equal(stored, "01234?6789ab!");
 }

@@ -160,7 +160,7 @@ static inline void balance(struct ground *g, struct instance *i)
 }
 
 /* Until nobody has anything to do. */
-static inline void settle(struct ground *g)
+static inline void converge(struct ground *g)
 {
     bool acts = true;
 

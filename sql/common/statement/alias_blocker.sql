@@ -1,4 +1,4 @@
--- The first position of an undelivered message that may still claim an alias,
+-- The first position of an undelivered message that may still acquire an alias,
 -- and the first and last position of a message that waits for such messages.
 -- A message of another source counts as position 0, because sources have no order.
 -- ?1 consumer id  ?2 source  ?3 prefix of aliases  ?4 pattern of the reason

@@ -1,4 +1,4 @@
--- Like undelivered_due, for a consumer with aliases. A claim can put a row in
+-- Like undelivered_due, for a consumer with aliases. Acquiring one can put a row in
 -- front of its key's first failed row, so the key's first row of any kind decides.
 -- ?1 consumer id  ?2 source  ?3 now  ?4 limit  ?5 partitions
 SELECT due.id::text, due.message_position, due.partition_no, due.resolved_key,

@@ -1,6 +1,6 @@
 #include "app/deploy/apply/adoption.h"
 
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 #include "app/deploy/apply/missed_record.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
@@ -18,7 +18,7 @@ static enum status watch_absence(struct application *app,
     enum status status = runners_add(app, &name, &runners, diag);
 
     if (status != STATUS_OK || runners.any ||
-        (owner_allows(owner, d->version) && !owner->is_stand_in))
+        (owner_allows(owner, d->version) && !owner->is_acting))
         adoption->since = 0;
     else if (adoption->since == 0 || !owner_equal(owner, &adoption->owner))
         *adoption = (struct adoption){.owner = *owner,
@@ -29,10 +29,11 @@ static enum status watch_absence(struct application *app,
     return status;
 }
 
-static void await_deadlines(struct claims *all, struct claim *claim)
+static void await_deadlines(struct activations *all,
+                            struct activation *activation)
 {
-    const struct declaration *d = claim->declaration;
-    struct owner_awaited *awaited = &claim->awaited;
+    const struct declaration *d = activation->declaration;
+    struct owner_awaited *awaited = &activation->awaited;
     size_t count;
     const struct text *names = manifest_list_read(
         manifest_get(&all->manifest, d->name, MANIFEST_DEADLINES), &all->arena,
@@ -49,10 +50,11 @@ static void await_deadlines(struct claims *all, struct claim *claim)
 
 /* Whether the scripts may take the consumer. If so, it sets the types that they
  * await. */
-static bool fits(struct claims *all, struct claim *claim, bool abandoned)
+static bool fits(struct activations *all, struct activation *activation,
+                 bool abandoned)
 {
-    const struct declaration *d = claim->declaration;
-    const struct predecessor *former = &claim->former;
+    const struct declaration *d = activation->declaration;
+    const struct predecessor *former = &activation->former;
     const struct type_change change = {all->deployment->app, d, former,
                                        &all->arena};
     const bool later = all->release.number > former->release;
@@ -69,20 +71,20 @@ static bool fits(struct claims *all, struct claim *claim, bool abandoned)
         strcmp(former->shape, d->fingerprint.part[FINGERPRINT_SHAPE]) != 0 ||
         (!later && predecessor_has_other_key(former, d)))
         return false;
-    claim->must_fit = true;
-    claim->awaited.types = type_change_dropped(&change, later,
-                                               &claim->awaited.count);
-    for (size_t i = 0; i < claim->awaited.count; i++)
-        if (text_equal(claim->awaited.types[i], DECLARATION_ANY_TYPE) ||
+    activation->must_fit = true;
+    activation->awaited.types = type_change_dropped(&change, later,
+                                                    &activation->awaited.count);
+    for (size_t i = 0; i < activation->awaited.count; i++)
+        if (text_equal(activation->awaited.types[i], DECLARATION_ANY_TYPE) ||
             !type_change_applies(&change))
             return false;
     if (!later && type_change_applies(&change))
-        await_deadlines(all, claim);
+        await_deadlines(all, activation);
     return true;
 }
 
 /* Leaves only the end of a projection's scan for the time under the lock. */
-static enum status scan_ahead(const struct claim *likely,
+static enum status scan_ahead(const struct activation *likely,
                               struct type_scan *scan, struct diag *diag)
 {
     struct application *app = scan->app;
@@ -107,37 +109,38 @@ static enum status scan_ahead(const struct claim *likely,
 }
 
 static enum status adopt(const struct deployment *deployment,
-                         const struct claim *likely, bool abandoned,
+                         const struct activation *likely, bool abandoned,
                          enum outcome *outcome, struct diag *diag)
 {
     struct db *db = deployment->app->db;
-    struct claims all = {.deployment = deployment};
+    struct activations all = {.deployment = deployment};
     const struct declaration *d = likely->declaration;
     const struct owner *seen = &likely->former.owner;
     struct type_scan scan = {
         .app = deployment->app, .arena = &all.arena, .limit = INT64_MAX};
-    struct claim *claim;
+    struct activation *activation;
     enum status status = scan_ahead(likely, &scan, diag);
 
     all.scan = &scan;
     if (status == STATUS_OK)
-        status = claims_begin(&all, d, 1, diag);
-    claim = all.list;
-    if (status == STATUS_OK && owner_is(&claim->next, d->version) &&
-        !claim->lacks_step && owner_equal(&claim->former.owner, seen) &&
-        fits(&all, claim, abandoned)) {
-        status = claims_take(&all, diag);
+        status = activations_begin(&all, d, 1, diag);
+    activation = all.list;
+    if (status == STATUS_OK && owner_is(&activation->next, d->version) &&
+        !activation->lacks_step &&
+        owner_equal(&activation->former.owner, seen) &&
+        fits(&all, activation, abandoned)) {
+        status = activations_apply(&all, diag);
         if (status == STATUS_OK)
             status = missed_record_close(&all, NULL, diag);
         if (status == STATUS_OK)
             status = db_commit(db, NULL, diag);
         if (status == STATUS_OK)
-            *outcome = claim->uneven ? UNEVEN : ADOPTED;
+            *outcome = activation->uneven ? UNEVEN : ADOPTED;
     }
     db_rollback(db);
     if (*outcome == UNEVEN)
         *diag = all.why;
-    claims_free(&all);
+    activations_free(&all);
     return status == STATUS_CONFLICT ? STATUS_OK : status;
 }
 
@@ -165,39 +168,39 @@ enum status adoption_try(struct application *app, const struct declaration *d,
 {
     const struct deployment deployment = {.app = app, .script = app->script};
     const struct consumer_name name = {declaration_consumer_type(d), d->name};
-    struct claims known = {.deployment = &deployment};
-    struct claim claim = {.declaration = d};
+    struct activations known = {.deployment = &deployment};
+    struct activation activation = {.declaration = d};
     enum outcome outcome = KEPT;
     struct moves moves;
     bool abandoned = false;
     struct diag why;
-    enum status status = claims_read(&known, diag);
+    enum status status = activations_read(&known, diag);
 
     if (status == STATUS_OK)
         status = predecessor_read(&known.state, &known.manifest, &name,
-                                  &known.arena, &claim.former, diag);
+                                  &known.arena, &activation.former, diag);
     if (status == STATUS_OK)
-        status = watch_absence(app, d, &claim.former.owner, adoption,
+        status = watch_absence(app, d, &activation.former.owner, adoption,
                                &abandoned, diag);
     /* The lock would disturb the owner's hosts, so it is taken only for a
-     * likely claim. */
-    if (status == STATUS_OK && fits(&known, &claim, abandoned)) {
+     * likely activation. */
+    if (status == STATUS_OK && fits(&known, &activation, abandoned)) {
         /* Only a deployment changes both sides of a move at once. */
-        status = claims_find_moves(&known, &moves, diag);
+        status = activations_find_moves(&known, &moves, diag);
         if (status == STATUS_OK && !moves_involve(&moves, d->name, TEXT_NONE))
-            status = adopt(&deployment, &claim, abandoned, &outcome, diag);
+            status = adopt(&deployment, &activation, abandoned, &outcome, diag);
     }
-    claims_free(&known);
+    activations_free(&known);
     if (outcome == UNEVEN)
         why = *diag;
     if (outcome == ADOPTED)
         log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
                   "%s; continuing with this host's code%s",
-                  known.release.number > claim.former.release &&
-                          claim.former.known
+                  known.release.number > activation.former.release &&
+                          activation.former.known
                       ? "earlier scripts owned it"
                       : "no host runs the code that was deployed last",
-                  claim.awaited.count > 0
+                  activation.awaited.count > 0
                       ? " until an event arrives that only that code handles"
                       : "");
     else if (status == STATUS_OK && abandoned)

@@ -1,6 +1,6 @@
 /*
- * Adoption -- lets a running host claim a consumer that other scripts own, if
- * that is safe without an operator. Later scripts claim it at once. Others wait
+ * Adoption -- lets a running host take over a consumer that other scripts own,
+ * if that is safe without an operator. Later scripts do so at once. Others wait
  * until no instance has run it for two heartbeats, and need the same key and
  * tables.
  */

@@ -1,6 +1,6 @@
 #include "app/deploy/apply/contest.h"
 
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 #include "app/deploy/facts/later_hosts.h"
 #include "app/deploy/facts/script_record.h"
 #include "app/deploy/plan/consumer_rename.h"
@@ -8,27 +8,28 @@
 #include "app/rebuild/side_by_side.h"
 
 /* The declarations of the running scripts that another version owns. */
-struct contest_rivals {
+struct contest_superseded {
     const char *kind, *name; /* of the first one */
     size_t count;
     struct runners runners;
     /* A projection that these scripts can own again only after a rollback. It
-     * is not counted among the rivals. */
+     * is not counted as superseded. */
     const struct declaration *switched;
 };
 
-void contest_count_rival(struct contest_rivals *rivals, const char *kind,
-                         const char *name)
+void contest_count_superseded(struct contest_superseded *superseded,
+                              const char *kind, const char *name)
 {
-    if (rivals->count++ > 0)
+    if (superseded->count++ > 0)
         return;
-    rivals->kind = kind;
-    rivals->name = name;
+    superseded->kind = kind;
+    superseded->name = name;
 }
 
-static enum status add_rival(struct application *app,
-                             const struct declaration *d,
-                             struct contest_rivals *rivals, struct diag *diag)
+static enum status add_superseded(struct application *app,
+                                  const struct declaration *d,
+                                  struct contest_superseded *superseded,
+                                  struct diag *diag)
 {
     const struct consumer_name name = {declaration_consumer_type(d), d->name};
     struct shadow shadow = shadow_step_of(app, d->name);
@@ -44,46 +45,47 @@ static enum status add_rival(struct application *app,
                                            &successor, diag);
     if (status == STATUS_OK && side_by_side_defers(&shadow, d) &&
         side_by_side_is_previous(&shadow, d)) {
-        rivals->switched = d;
+        superseded->switched = d;
     } else if (status == STATUS_OK && !owner_allows(&owner, d->version)) {
-        contest_count_rival(rivals, declaration_consumer_type(d), d->name);
-        status = runners_add(app, &name, &rivals->runners, diag);
-    } else if (status == STATUS_OK &&
-               (owner.is_stand_in || successor != NULL)) {
-        contest_count_rival(rivals, declaration_consumer_type(d), d->name);
+        contest_count_superseded(superseded, declaration_consumer_type(d),
+                                 d->name);
+        status = runners_add(app, &name, &superseded->runners, diag);
+    } else if (status == STATUS_OK && (owner.is_acting || successor != NULL)) {
+        contest_count_superseded(superseded, declaration_consumer_type(d),
+                                 d->name);
     }
     shadow_free(&shadow);
     arena_free(&arena);
     return status;
 }
 
-static void write_note(const struct contest_rivals *rivals,
+static void write_note(const struct contest_superseded *superseded,
                        struct contest *contest)
 {
     bool takes = contest->verdict == CONTEST_TAKE;
     struct buffer note = BUFFER_EMPTY;
 
-    if (rivals->count > 0) {
+    if (superseded->count > 0) {
         buffer_printf(&note, "%s %s '%s'",
-                      takes ? "took back" : "other hosts run", rivals->kind,
-                      rivals->name);
-        if (rivals->count > 1)
-            buffer_printf(&note, " (and %zu more)", rivals->count - 1);
+                      takes ? "took back" : "other hosts run", superseded->kind,
+                      superseded->name);
+        if (superseded->count > 1)
+            buffer_printf(&note, " (and %zu more)", superseded->count - 1);
         buffer_append_string(
             &note, takes ? " from a later deployment"
                          : " with scripts that were deployed later; to go back "
                            "to this host's scripts, run `moontide reload "
                            "--accept`");
     }
-    if (rivals->switched != NULL)
+    if (superseded->switched != NULL)
         buffer_printf(
             &note,
             "%sprojection '%s' is not in effect, because its scripts "
             "match the table from before its side-by-side rebuild; to "
             "use them, run `moontide rebuild %s` with --rollback or "
             "--side-by-side",
-            note.len > 0 ? "; " : "", rivals->switched->name,
-            rivals->switched->name);
+            note.len > 0 ? "; " : "", superseded->switched->name,
+            superseded->switched->name);
     text_clean(buffer_text(&note), contest->note, sizeof(contest->note));
     buffer_free(&note);
 }
@@ -111,37 +113,37 @@ enum status contest_reload(struct application *app, bool force,
 {
     size_t count, leased;
     const struct declaration *list = script_declarations(app->script, &count);
-    struct contest_rivals rivals = {.count = 0};
+    struct contest_superseded superseded = {.count = 0};
     bool alone = true;
     enum status status = db_begin_read(app->db, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        status = add_rival(app, &list[i], &rivals, diag);
-    leased = rivals.count;
+        status = add_superseded(app, &list[i], &superseded, diag);
+    leased = superseded.count;
     FEATURE_EACH (f, app->settings, status == STATUS_OK)
-        if (f->deploy.rivals != NULL)
-            status = f->deploy.rivals(app, &rivals, diag);
-    /* No lease tells whether the hosts of the features' rivals are gone. */
-    if (status == STATUS_OK && rivals.count > leased)
+        if (f->deploy.superseded != NULL)
+            status = f->deploy.superseded(app, &superseded, diag);
+    /* No lease tells whether the hosts of the features' work are gone. */
+    if (status == STATUS_OK && superseded.count > leased)
         status = script_record_is_alone(app, app->script, &alone, diag);
     db_rollback(app->db);
     if (status != STATUS_OK)
         return status;
-    if (rivals.count == 0 || (!alone && !force))
+    if (superseded.count == 0 || (!alone && !force))
         contest->verdict = CONTEST_LEAVE;
     else
         contest->verdict = force ? CONTEST_TAKE
-                                 : judge(app, &rivals.runners, contest);
-    write_note(&rivals, contest);
+                                 : judge(app, &superseded.runners, contest);
+    write_note(&superseded, contest);
     return STATUS_OK;
 }
 
 /* Sets *found if a deployment has renamed the consumer, and ended before its
- * claim. These scripts must still start, because the others may be refused
+ * activation. These scripts must still start, because the others may be refused
  * until a consumer has caught up. */
-static enum status find_unclaimed_rename(struct claims *known,
-                                         const struct declaration *d,
-                                         bool *found, struct diag *diag)
+static enum status find_unfinished_rename(struct activations *known,
+                                          const struct declaration *d,
+                                          bool *found, struct diag *diag)
 {
     struct application *app = known->deployment->app;
     const char *successor = NULL;
@@ -164,12 +166,12 @@ enum status contest_start(struct application *app, bool levels,
                           struct contest *contest, struct diag *diag)
 {
     const struct deployment deployment = {.app = app, .script = app->script};
-    struct claims known = {.deployment = &deployment};
+    struct activations known = {.deployment = &deployment};
     struct later_hosts later = {.heard_at = 0};
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
     bool followed;
-    enum status status = claims_read(&known, diag);
+    enum status status = activations_read(&known, diag);
     const bool older = release_is_older(&known.release);
 
     if (status == STATUS_OK && older)
@@ -177,12 +179,12 @@ enum status contest_start(struct application *app, bool levels,
                                   &known.release, &later, diag);
     followed = later.heard_at != 0 && !later.runners.any;
     for (size_t i = 0; status == STATUS_OK && !older && i < count; i++)
-        status = find_unclaimed_rename(&known, &list[i], &followed, diag);
+        status = find_unfinished_rename(&known, &list[i], &followed, diag);
     contest->levels = levels && later.await_levelling;
     contest->verdict = followed || contest->levels
                            ? CONTEST_LEAVE
                            : judge(app, &later.runners, contest);
     contest->newest = known.release.newest;
-    claims_free(&known);
+    activations_free(&known);
     return status;
 }

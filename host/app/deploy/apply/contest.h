@@ -39,10 +39,10 @@ enum status contest_start(struct application *app, bool levels,
                           struct contest *contest,
                           struct diag *diag) MUST_CHECK;
 
-struct contest_rivals;
+struct contest_superseded;
 
 /** Counts a declaration that a later deployment has taken, for a feature. */
-void contest_count_rival(struct contest_rivals *rivals, const char *kind,
-                         const char *name);
+void contest_count_superseded(struct contest_superseded *superseded,
+                              const char *kind, const char *name);
 
 #endif

@@ -1,6 +1,6 @@
 #include "app/deploy/apply/deployment.h"
 
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 #include "app/deploy/apply/handover_apply.h"
 #include "app/deploy/apply/missed_record.h"
 #include "app/deploy/facts/lost_types.h"
@@ -47,7 +47,7 @@ static enum status record_features(const struct deployment *deployment,
     return status;
 }
 
-/* Ends the transaction, and lets the features claim their work. */
+/* Ends the transaction, and lets the features activate their work. */
 static enum status finish(const struct deployment *deployment,
                           enum status status, struct diag *diag)
 {
@@ -55,16 +55,16 @@ static enum status finish(const struct deployment *deployment,
 
     status = db_end(app->db, status, diag);
     FEATURE_EACH (f, app->settings, status == STATUS_OK)
-        if (f->deploy.claim != NULL)
-            status = f->deploy.claim(deployment, diag);
+        if (f->deploy.activate != NULL)
+            status = f->deploy.activate(deployment, diag);
     return status;
 }
 
-enum status deployment_claim(const struct deployment *deployment,
-                             struct diag *diag)
+enum status deployment_activate(const struct deployment *deployment,
+                                struct diag *diag)
 {
     const struct script *script = deployment->script;
-    struct claims claims = {.deployment = deployment, .whole = true};
+    struct activations activations = {.deployment = deployment, .whole = true};
     struct moves moves;
     size_t count, naggregates;
     const struct declaration *list = script_declarations(script, &count);
@@ -73,44 +73,45 @@ enum status deployment_claim(const struct deployment *deployment,
     enum status status = lost_types_record(deployment->app, script, diag);
 
     if (status == STATUS_OK)
-        status = claims_begin(&claims, list, count, diag);
+        status = activations_begin(&activations, list, count, diag);
     if (status == STATUS_OK)
-        status = claims_lock_moves(&claims, &moves, diag);
+        status = activations_lock_moves(&activations, &moves, diag);
     if (status == STATUS_OK && deployment->newest > 0 &&
-        claims.release.newest > deployment->newest &&
-        claims.release.number > 0 &&
-        claims.release.number < claims.release.newest)
+        activations.release.newest > deployment->newest &&
+        activations.release.number > 0 &&
+        activations.release.number < activations.release.newest)
         status = diag_set(diag, STATUS_CONFLICT,
                           "later scripts were deployed during this start");
     if (status == STATUS_OK)
         status = running_hosts_note_former(
-            deployment->app, &claims.state, script,
-            claims.manifest.count > 0 && claims.release.count == 0, diag);
+            deployment->app, &activations.state, script,
+            activations.manifest.count > 0 && activations.release.count == 0,
+            diag);
     if (status == STATUS_OK)
-        status = release_write(&claims.state, &claims.manifest, script,
-                               script != deployment->app->script,
-                               &claims.release, diag);
+        status = release_write(&activations.state, &activations.manifest,
+                               script, script != deployment->app->script,
+                               &activations.release, diag);
     if (status == STATUS_OK)
-        status = missed_record_open(&claims, &moves, diag);
+        status = missed_record_open(&activations, &moves, diag);
     if (status == STATUS_OK)
-        status = claims_take(&claims, diag);
+        status = activations_apply(&activations, diag);
     if (status == STATUS_OK)
-        status = handover_apply(&claims, &moves, diag);
+        status = handover_apply(&activations, &moves, diag);
     if (status == STATUS_OK)
-        status = missed_record_close(&claims, &moves, diag);
+        status = missed_record_close(&activations, &moves, diag);
     if (status == STATUS_OK)
-        status = applied_types_write(&claims.state, aggregates, naggregates,
-                                     diag);
+        status = applied_types_write(&activations.state, aggregates,
+                                     naggregates, diag);
     if (status == STATUS_OK)
-        status = record_features(deployment, &claims.state, diag);
+        status = record_features(deployment, &activations.state, diag);
     status = finish(deployment, status, diag);
-    claims_free(&claims);
+    activations_free(&activations);
     return status == STATUS_OK ? status
                                : diag_append(diag, DEPLOYMENT_INTERRUPTED);
 }
 
-enum status deployment_claim_features(const struct deployment *deployment,
-                                      struct diag *diag)
+enum status deployment_activate_features(const struct deployment *deployment,
+                                         struct diag *diag)
 {
     struct application *app = deployment->app;
     struct state_table state;

@@ -28,15 +28,15 @@ struct deployment {
 };
 
 /** Takes over all registered consumers of the scripts in one transaction, and
- * fences the hosts that ran another version. Then the features claim their
+ * fences the hosts that ran another version. Then the features activate their
  * work. REFUSED: see app/deploy/facts/key_change.h. CONFLICT if later scripts
  * were deployed since the contest. */
-enum status deployment_claim(const struct deployment *deployment,
-                             struct diag *diag) MUST_CHECK;
+enum status deployment_activate(const struct deployment *deployment,
+                                struct diag *diag) MUST_CHECK;
 
-/** The part of deployment_claim that concerns no consumer. */
-enum status deployment_claim_features(const struct deployment *deployment,
-                                      struct diag *diag) MUST_CHECK;
+/** The part of deployment_activate that concerns no consumer. */
+enum status deployment_activate_features(const struct deployment *deployment,
+                                         struct diag *diag) MUST_CHECK;
 
 /** Queues the fence of a consumer's leases; the caller has locked its
  * checkpoints. With `all`, the deployment's own instances are fenced too. */

@@ -205,8 +205,8 @@ static enum status record(const struct moves *m, const struct taker *takers,
     return status;
 }
 
-enum status handover_apply(const struct claims *claims, const struct moves *m,
-                           struct diag *diag)
+enum status handover_apply(const struct activations *activations,
+                           const struct moves *m, struct diag *diag)
 {
     struct taker *takers = arena_alloc(m->arena,
                                        (m->nparties + 1) * sizeof(*takers));
@@ -216,15 +216,15 @@ enum status handover_apply(const struct claims *claims, const struct moves *m,
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++) {
         takers[i] = (struct taker){.moves = m, .party = &m->parties[i]};
         status = handover_judge(&takers[i], diag);
-        for (size_t c = 0; c < claims->count; c++)
-            if (claims->list[c].uneven || claims->list[c].lacks_step)
-                handover_object_to_waiting(&takers[i],
-                                           claims->list[c].declaration->name);
+        for (size_t c = 0; c < activations->count; c++)
+            if (activations->list[c].uneven || activations->list[c].lacks_step)
+                handover_object_to_waiting(
+                    &takers[i], activations->list[c].declaration->name);
     }
     if (status == STATUS_OK)
         status = record(m, takers, diag);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
-        status = hand_over(claims->deployment, &takers[i], diag);
+        status = hand_over(activations->deployment, &takers[i], diag);
     /* Several takers may need the same undelivered messages. */
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
         if (takers[i].obstacle == OBSTACLE_NONE)

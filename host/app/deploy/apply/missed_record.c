@@ -8,7 +8,7 @@
 
 /* One consumer in one source. */
 struct reader {
-    struct claims *claims;
+    struct activations *activations;
     struct consumer_name name;
     struct consumer_row row;
     struct progress progress;
@@ -16,7 +16,8 @@ struct reader {
 };
 
 /* `d` is a declaration of that source. */
-static enum status read_reader(struct claims *all, struct consumer_name name,
+static enum status read_reader(struct activations *all,
+                               struct consumer_name name,
                                const struct declaration *d, struct reader *r,
                                struct diag *diag)
 {
@@ -40,7 +41,7 @@ static enum status read_reader(struct claims *all, struct consumer_name name,
 /* The other workers of a reloading host must not finish their batches. */
 static enum status fence(const struct reader *r, struct diag *diag)
 {
-    return deployment_fence(r->claims->deployment, &r->name, true, diag);
+    return deployment_fence(r->activations->deployment, &r->name, true, diag);
 }
 
 static void exclude(struct arena *arena, struct missed_range *range,
@@ -118,7 +119,8 @@ static enum status open_source(struct reader *r, const struct moves *m,
     for (size_t i = 0; status == STATUS_OK && i < r->ranges.count; i++) {
         struct missed_range *range = &r->ranges.list[i];
 
-        if (range->phase == MISSED_INEXACT && r->claims->deployment->accept)
+        if (range->phase == MISSED_INEXACT &&
+            r->activations->deployment->accept)
             status = missed_range_delete(&r->ranges, range, diag);
         else if (range->phase == MISSED_OPEN && changes &&
                  is_outdated(m, p, range))
@@ -132,12 +134,12 @@ static enum status open_source(struct reader *r, const struct moves *m,
     return status;
 }
 
-static bool changes_owner(const struct claim *claim)
+static bool changes_owner(const struct activation *activation)
 {
-    return claim->next.role != OWNER_NONE;
+    return activation->next.role != OWNER_NONE;
 }
 
-enum status missed_record_open(struct claims *all, const struct moves *m,
+enum status missed_record_open(struct activations *all, const struct moves *m,
                                struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -177,7 +179,7 @@ static enum status add_closed(const struct reader *to,
     char id[UUID_TEXT_LEN + 1];
     enum status status;
 
-    /* A stand-in also awaits deadlines, which are not events. */
+    /* An acting owner also awaits deadlines, which are not events. */
     if (d->nstored > 0 && !declaration_reads(d, range.type))
         return STATUS_OK;
     for (size_t i = 0; i < sizeof(special) / sizeof(*special); i++)
@@ -218,16 +220,16 @@ static enum status give(const struct reader *from, struct missed_range *range,
 }
 
 static enum status close_range(const struct reader *r,
-                               const struct claim *claim,
+                               const struct activation *activation,
                                struct missed_range *range, struct diag *diag)
 {
-    const struct declaration *d = claim->declaration;
+    const struct declaration *d = activation->declaration;
     enum status status = STATUS_OK;
 
     /* The former scripts keep the consumer, so the type has not left. */
-    if (claim->uneven)
+    if (activation->uneven)
         return range->phase == MISSED_OPEN &&
-                       dropped_types_was_read(&claim->former, range->type)
+                       dropped_types_was_read(&activation->former, range->type)
                    ? missed_range_delete(&r->ranges, range, diag)
                    : STATUS_OK;
     if (type_change_handles(d, range->type))
@@ -239,10 +241,11 @@ static enum status close_range(const struct reader *r,
     return status;
 }
 
-static enum status close_source(struct claims *all, const struct claim *claim,
+static enum status close_source(struct activations *all,
+                                const struct activation *activation,
                                 size_t source, struct diag *diag)
 {
-    const struct declaration *d = claim->declaration;
+    const struct declaration *d = activation->declaration;
     struct reader r;
     enum status status = read_reader(
         all, (struct consumer_name){declaration_consumer_type(d), d->name},
@@ -250,7 +253,7 @@ static enum status close_source(struct claims *all, const struct claim *claim,
 
     for (size_t i = 0; status == STATUS_OK && i < r.ranges.count; i++)
         if (r.ranges.list[i].upto == MISSED_NO_END)
-            status = close_range(&r, claim, &r.ranges.list[i], diag);
+            status = close_range(&r, activation, &r.ranges.list[i], diag);
     return status;
 }
 
@@ -285,7 +288,7 @@ static bool is_partial(const struct moves *m, const struct move *move,
 
 /* The missed events of a type follow it to another consumer. Those of the
  * aggregates that it does not take remain as a warning. */
-static enum status follow_move(struct claims *all, const struct moves *m,
+static enum status follow_move(struct activations *all, const struct moves *m,
                                const struct move *move, size_t source,
                                struct diag *diag)
 {
@@ -317,14 +320,15 @@ static enum status follow_move(struct claims *all, const struct moves *m,
     return status;
 }
 
-enum status missed_record_close(struct claims *all, const struct moves *m,
+enum status missed_record_close(struct activations *all, const struct moves *m,
                                 struct diag *diag)
 {
     enum status status = STATUS_OK;
 
     if (!all->state.writable)
         return STATUS_OK;
-    for (const struct claim *c = all->list; c < all->list + all->count; c++)
+    for (const struct activation *c = all->list; c < all->list + all->count;
+         c++)
         for (size_t s = 0; status == STATUS_OK && s < c->declaration->nsources;
              s++)
             if (changes_owner(c) && !declaration_is_projection(c->declaration))

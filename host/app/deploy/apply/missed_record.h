@@ -1,7 +1,7 @@
 /*
  * Missed record -- opens a range (engine/rows/missed_range.h) when a rollback
  * drops an event type, and closes it when a handler returns. It runs in the
- * claim's transaction, and reads no events.
+ * activation's transaction, and reads no events.
  *
  * Invariant: each edge is a copy of the locked checkpoints, and every worker is
  * fenced at that moment. For example, a worker has passed position 30 but saved
@@ -10,14 +10,16 @@
 #ifndef HOST_APP_DEPLOY_APPLY_MISSED_RECORD_H
 #define HOST_APP_DEPLOY_APPLY_MISSED_RECORD_H
 
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 
-/** Call it before claims_take, which may move checkpoints. */
-enum status missed_record_open(struct claims *all, const struct moves *moves,
+/** Call it before activations_apply, which may move checkpoints. */
+enum status missed_record_open(struct activations *all,
+                               const struct moves *moves,
                                struct diag *diag) MUST_CHECK;
 
 /** Call it when the checkpoints are final. An adoption has no `moves`. */
-enum status missed_record_close(struct claims *all, const struct moves *moves,
+enum status missed_record_close(struct activations *all,
+                                const struct moves *moves,
                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,6 +1,6 @@
 #include "app/deploy/apply/plan_apply.h"
 
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 #include "app/deploy/apply/deploy_tables.h"
 #include "app/deploy/apply/rekeying.h"
 #include "app/deploy/apply/renaming.h"
@@ -116,9 +116,9 @@ static enum status note_projections(const struct plan *plan, struct diag *diag)
     return status;
 }
 
-static enum status claim_changed_types(struct plan *plan,
-                                       const struct deployment *deployment,
-                                       struct diag *diag)
+static enum status activate_changed_types(struct plan *plan,
+                                          const struct deployment *deployment,
+                                          struct diag *diag)
 {
     size_t count;
     const struct declaration *list = script_declarations(plan->script, &count);
@@ -127,7 +127,8 @@ static enum status claim_changed_types(struct plan *plan,
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (plan_has(plan, CHANGE_TYPES, list[i].name) ||
             plan_has(plan, CHANGE_SOURCES, list[i].name))
-            status = claim_types(deployment, &list[i], &plan->scan, diag);
+            status = activation_change_types(deployment, &list[i], &plan->scan,
+                                             diag);
     return status;
 }
 
@@ -173,7 +174,7 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
     if (status == STATUS_OK)
         status = renaming_apply(plan, diag);
     if (status == STATUS_OK)
-        status = claim_changed_types(plan, deployment, diag);
+        status = activate_changed_types(plan, deployment, diag);
     if (status == STATUS_OK)
         status = side_by_side_on_change(app, plan->script, diag);
     if (status == STATUS_OK)

@@ -1,7 +1,7 @@
 /*
  * Plan apply -- the part of a deployment that precedes its consumers: it makes
- * the plan, and prepares the tables and projections. deployment_claim completes
- * the deployment.
+ * the plan, and prepares the tables and projections. deployment_activate
+ * completes the deployment.
  *
  * The plan, the trials and app/rebuild/table_setup.h can refuse, and then
  * change nothing. A later failure is an interruption. Every step can be

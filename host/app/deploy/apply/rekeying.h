@@ -1,6 +1,6 @@
 /*
  * Rekeying -- stops the consumers that get other keys on all hosts, so that
- * their partitions cannot move apart and make deployment_claim refuse a
+ * their partitions cannot move apart and make deployment_activate refuse a
  * half-applied deployment. After a crash, adoption_try ends the hold.
  */
 #ifndef HOST_APP_DEPLOY_APPLY_REKEYING_H

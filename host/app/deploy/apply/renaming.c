@@ -25,7 +25,8 @@ static enum status run(const struct consumer_rename *r,
                       diag);
 }
 
-/* The entries that describe the former name let the claim check its key. */
+/* The entries that describe the former name let the activation check its
+ * key. */
 static enum status move_manifest(const struct consumer_rename *r,
                                  struct diag *diag)
 {

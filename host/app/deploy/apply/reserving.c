@@ -1,6 +1,6 @@
 #include "app/deploy/apply/reserving.h"
 
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 #include "app/deploy/facts/key_change.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
@@ -9,7 +9,7 @@
 #include "sql_statements.h"
 
 struct survey {
-    struct claims known;
+    struct activations known;
     struct moves moves;
     struct type_scan scan;
     const char *instance;
@@ -31,7 +31,7 @@ typedef enum status (*subject_fn)(struct survey *survey,
 static enum status each_subject(struct survey *survey, subject_fn fn,
                                 struct diag *diag)
 {
-    struct claims *known = &survey->known;
+    struct activations *known = &survey->known;
     struct application *app = known->deployment->app;
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
@@ -138,13 +138,13 @@ enum status reserving_store(struct application *app, const char *instance,
         .known.deployment = &deployment,
         .scan = {.app = app, .arena = &survey.known.arena, .limit = INT64_MAX},
         .instance = instance};
-    enum status status = claims_read(&survey.known, diag);
+    enum status status = activations_read(&survey.known, diag);
 
     if (status == STATUS_OK)
-        status = claims_find_moves(&survey.known, &survey.moves, diag);
+        status = activations_find_moves(&survey.known, &survey.moves, diag);
     if (status == STATUS_OK)
         status = each_subject(&survey, store, diag);
-    claims_free(&survey.known);
+    activations_free(&survey.known);
     return status;
 }
 
@@ -180,11 +180,11 @@ enum status reserving_is_obeyed(struct application *app, bool *obeyed,
 {
     const struct deployment deployment = {.app = app, .script = app->script};
     struct survey survey = {.known.deployment = &deployment, .obeyed = true};
-    enum status status = claims_read(&survey.known, diag);
+    enum status status = activations_read(&survey.known, diag);
 
     if (status == STATUS_OK)
         status = each_subject(&survey, check, diag);
     *obeyed = survey.obeyed;
-    claims_free(&survey.known);
+    activations_free(&survey.known);
     return status;
 }

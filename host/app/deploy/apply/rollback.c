@@ -1,6 +1,6 @@
 #include "app/deploy/apply/rollback.h"
 
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 #include "app/deploy/apply/reserving.h"
 #include "app/deploy/facts/later_hosts.h"
 #include "app/running_hosts.h"
@@ -13,8 +13,8 @@ int64_t rollback_interval(const struct application *app)
     return app->settings->lease_duration_us / POLLS_PER_LEASE;
 }
 
-static enum status end_request(const struct claims *known, struct rollback *r,
-                               struct diag *diag)
+static enum status end_request(const struct activations *known,
+                               struct rollback *r, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
@@ -47,8 +47,8 @@ static bool count_silence(const struct application *app, struct rollback *r,
            (later->heard_at == 0 || r->silent_us >= 3 * beat);
 }
 
-static enum status pursue(struct claims *known, struct rollback *r, bool *due,
-                          struct diag *diag)
+static enum status pursue(struct activations *known, struct rollback *r,
+                          bool *due, struct diag *diag)
 {
     struct application *app = known->deployment->app;
     const int64_t elapsed = clock_monotonic() - r->polled_at;
@@ -77,9 +77,9 @@ enum status rollback_poll(struct application *app, struct rollback *r,
                           bool *due, struct diag *diag)
 {
     const struct deployment deployment = {.app = app, .script = app->script};
-    struct claims known = {.deployment = &deployment};
+    struct activations known = {.deployment = &deployment};
     const struct release *release = &known.release;
-    enum status status = claims_read(&known, diag);
+    enum status status = activations_read(&known, diag);
     /* The stored request is missing at first, and after a failover. */
     const bool remembered = r->requested == release->newest &&
                             (r->newest == 0 ||
@@ -98,6 +98,6 @@ enum status rollback_poll(struct application *app, struct rollback *r,
         r->newest = release->newest;
     r->polled_at = status == STATUS_OK && r->requested != 0 ? clock_monotonic()
                                                             : 0;
-    claims_free(&known);
+    activations_free(&known);
     return status;
 }

@@ -16,14 +16,16 @@ find_step(const struct declaration *d, const char *key, struct arena *arena)
     return NULL;
 }
 
-enum status step_suspension_apply(struct claims *all, const struct claim *claim,
+enum status step_suspension_apply(struct activations *all,
+                                  const struct activation *activation,
                                   struct diag *diag)
 {
     struct application *app = all->deployment->app;
-    const struct declaration *d = claim->declaration;
-    /* A stand-in passes no reply. */
-    const bool suspends = all->whole && removed_steps_are_suspended(
-                                            &all->release, &claim->former, d);
+    const struct declaration *d = activation->declaration;
+    /* An acting owner passes no reply. */
+    const bool suspends = all->whole &&
+                          removed_steps_are_suspended(&all->release,
+                                                      &activation->former, d);
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < all->manifest.count; i++) {

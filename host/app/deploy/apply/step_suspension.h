@@ -10,11 +10,12 @@
 #ifndef HOST_APP_DEPLOY_APPLY_STEP_SUSPENSION_H
 #define HOST_APP_DEPLOY_APPLY_STEP_SUSPENSION_H
 
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 
-/** Call it in the claim's transaction, before the scripts' manifest is written.
- */
-enum status step_suspension_apply(struct claims *all, const struct claim *claim,
+/** Call it in the activation's transaction, before the scripts' manifest is
+ * written. */
+enum status step_suspension_apply(struct activations *all,
+                                  const struct activation *activation,
                                   struct diag *diag) MUST_CHECK;
 
 #endif

@@ -14,9 +14,9 @@ struct transfer {
     const struct handover *handover;
     const char *consumer_id, *source;
     struct checkpoints to;
-    struct skips skipped; /* by the giver */
-    struct map settled;   /* the positions that have an undelivered row */
-    struct map copied;    /* the same for single keys; see name_of */
+    struct skips skipped;   /* by the giver */
+    struct map undelivered; /* the positions that have an undelivered row */
+    struct map copied;      /* the same for single keys; see name_of */
     struct event_page page;
     struct arena arena;
     struct arena batch; /* has the following members until they are written */
@@ -283,7 +283,7 @@ static enum status copy_row(struct transfer *x,
     units = units_of_taker(x, &message);
     if (!x->handover->from.own_key || !has_several_keys(&units) ||
         !copy_keys(x, &units, row))
-        (void)map_put(&x->settled, key_of(&row->position), 0, &added);
+        (void)map_put(&x->undelivered, key_of(&row->position), 0, &added);
     if (added)
         deliver_row(x, &units, row);
     return flush(x, diag);
@@ -301,14 +301,14 @@ static enum status copy_rows(struct transfer *x, struct diag *diag)
 
     /* Another giver may have handed the same event over. */
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        (void)map_put(&x->settled, key_of(&rows[i].position), 1, &added);
+        (void)map_put(&x->undelivered, key_of(&rows[i].position), 1, &added);
     if (status != STATUS_OK || !gives_rows(x->taker, x->handover))
         return status;
     status = undelivered_recorded(app->db, x->handover->move->from->row.id,
                                   x->source, 0, INT64_MAX, &x->arena, &rows,
                                   &count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (map_get(&x->settled, key_of(&rows[i].position)) == MAP_ABSENT)
+        if (map_get(&x->undelivered, key_of(&rows[i].position)) == MAP_ABSENT)
             status = copy_row(x, &rows[i], diag);
     return status;
 }
@@ -408,7 +408,7 @@ static enum status scan(struct transfer *x, struct diag *diag)
             struct message *m = &x->page.messages[i];
 
             if (!is_moved(x->taker, h, m) ||
-                map_get(&x->settled, key_of(&m->position)) != MAP_ABSENT)
+                map_get(&x->undelivered, key_of(&m->position)) != MAP_ABSENT)
                 continue;
             status = link_earlier(x, m, diag);
             if (status == STATUS_OK)
@@ -452,7 +452,7 @@ enum status transfer_events(struct script *script, const struct taker *t,
                   h->move->from->name.name, (long long)x.dead_letters);
     event_page_free(&x.page);
     map_free(&x.copied);
-    map_free(&x.settled);
+    map_free(&x.undelivered);
     skips_free(&x.skipped);
     arena_free(&x.batch);
     arena_free(&x.arena);

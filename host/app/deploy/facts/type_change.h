@@ -21,8 +21,8 @@ struct type_change {
 /** Whether all sources are covered, and only the types may differ. */
 bool type_change_applies(const struct type_change *change);
 
-/** Whether it reads the type. A stand-in also awaits deadlines, so their names
- * count too. */
+/** Whether it reads the type. An acting owner also awaits deadlines, so their
+ * names count too. */
 bool type_change_handles(const struct declaration *declaration,
                          struct text type);
 

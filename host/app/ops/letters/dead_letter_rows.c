@@ -159,7 +159,7 @@ static bool is_wanted(const struct table *t, const struct db_value *row)
         bool own = scan == 0;
         bool known = own || (scan != MAP_ABSENT && scan < s->scan);
 
-        if (t->choice == ROWS_RIVALS && c->primary &&
+        if (t->choice == ROWS_OF_OTHER_KEYS && c->primary &&
             text_equal(value, s->letter->key))
             return false;
         if (c->primary || c->unique) {
@@ -262,7 +262,7 @@ enum status dead_letter_rows_add(struct dead_letter_rows *s, struct db *db,
     if (status == STATUS_OK && !exists && choice == ROWS_NAMED)
         return diag_set(diag, STATUS_USAGE,
                         "--table: there is no table '%.100s'", name);
-    if (status == STATUS_OK && exists && choice >= ROWS_RIVALS)
+    if (status == STATUS_OK && exists && choice >= ROWS_OF_OTHER_KEYS)
         status = is_small(&t, db, &t.whole, diag);
     if (status != STATUS_OK || !exists)
         return status;

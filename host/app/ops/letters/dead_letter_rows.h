@@ -44,7 +44,7 @@ enum dead_letter_choice {
     ROWS_RESULTS,     /* of commands with a known id or aggregate id */
     ROWS_RELATED,     /* a unique column has a known value */
     /* Like ROWS_OWN, but without the row of the dead letter's key. */
-    ROWS_RIVALS,
+    ROWS_OF_OTHER_KEYS,
     ROWS_OWN,   /* all rows, or only the related rows of a large table */
     ROWS_NAMED, /* like ROWS_OWN, and the spec creates the table */
 };

@@ -88,7 +88,8 @@ static enum status add_state(struct dead_letter_rows *s, struct diag *diag)
         if (status == STATUS_OK && !added)
             status = add_table(s, s->app->db, d->table, ROWS_OF_KEY, diag);
         if (status == STATUS_OK && dead_letter_rows_has_class(s, "unique:"))
-            status = add_table(s, s->app->db, d->table, ROWS_RIVALS, diag);
+            status = add_table(s, s->app->db, d->table, ROWS_OF_OTHER_KEYS,
+                               diag);
         return status;
     }
     if (dead_letter_rows_has_class(

@@ -61,7 +61,7 @@ struct mysql_statement *mysql_cache_find(struct db_session *session,
     int i = find(session, sql, params, nparams);
     struct mysql_statement *found;
 
-    mysql_rows_settle(session); /* the caller is about to run the statement */
+    mysql_rows_buffer(session); /* the caller is about to run the statement */
     if (i < 0 || session->cache[i]->in_use)
         return NULL;
     found = session->cache[i];

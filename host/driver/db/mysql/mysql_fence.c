@@ -47,7 +47,7 @@ static enum status ask(struct db_session *session, const char *or_else,
     (void)snprintf(query, sizeof(query),
                    "SELECT 1 FROM DUAL WHERE " MYSQL_IS_READ_ONLY "%s",
                    session->server->read_only, or_else);
-    mysql_rows_settle(session);
+    mysql_rows_buffer(session);
     if (mysql_send_query(session->handle, query, strlen(query)) != 0)
         return mysql_fault_lost(session, diag);
     session->fence_sent = true;

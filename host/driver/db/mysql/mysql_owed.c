@@ -14,7 +14,7 @@ enum status mysql_owed_send(struct db_session *session, const char *text,
     /* On Galera, these statements can fail and leave the session usable. */
     if (session->galera)
         return mysql_statement_run(session, text, diag);
-    mysql_rows_settle(session);
+    mysql_rows_buffer(session);
     if (session->owed == OWED_MAX &&
         mysql_owed_read(session, diag) != STATUS_OK)
         return STATUS_LOST;

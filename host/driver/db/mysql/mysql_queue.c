@@ -339,7 +339,7 @@ static enum status send_text(struct run *run, size_t item, const char *text)
 {
     struct db_session *session = run->session;
 
-    mysql_rows_settle(session);
+    mysql_rows_buffer(session);
     if (run->nsent == 0)
         mysql_connect_watch(session, true);
     if (mysql_send_query(session->handle, text, strlen(text)) != 0) {

@@ -138,7 +138,7 @@ static void end(struct mysql_rows *rows)
     /* Releasing the statement discards any rows still on the connection, even
      * another result's, so buffer those rows first. */
     if (rows->session->streaming != rows)
-        mysql_rows_settle(rows->session);
+        mysql_rows_buffer(rows->session);
     while (*at != rows)
         at = &(*at)->next;
     *at = rows->next;
@@ -292,7 +292,7 @@ static void load(struct mysql_rows *rows)
 
 /* The current row's buffers are preserved, because the caller may still point
  * into them. */
-void mysql_rows_settle(struct db_session *session)
+void mysql_rows_buffer(struct db_session *session)
 {
     struct mysql_rows *rows = session->streaming;
     struct mysql_statement *statement;

@@ -345,7 +345,7 @@ enum status mysql_rows_stop(struct db_rows *rows, struct diag *diag) MUST_CHECK;
 void mysql_rows_close(struct db_rows *rows);
 /** Buffers the rest of the streaming result, to free the connection. Call it
  * before sending anything. */
-void mysql_rows_settle(struct db_session *session);
+void mysql_rows_buffer(struct db_session *session);
 /** Ends every open result; their owners still close them. */
 void mysql_rows_end_all(struct db_session *session);
 size_t mysql_rows_columns(const struct db_rows *rows);

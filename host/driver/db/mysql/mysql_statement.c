@@ -12,7 +12,7 @@ enum status mysql_statement_run(struct db_session *session, const char *text,
 {
     int failed;
 
-    mysql_rows_settle(session);
+    mysql_rows_buffer(session);
     session->round_trips++;
     if (mysql_send_query(session->handle, text, strlen(text)) != 0)
         return mysql_fault_handle(session, diag);
@@ -44,7 +44,7 @@ enum status mysql_statement_run_two(struct db_session *session,
     const char *texts[] = {first, second};
     enum status status = STATUS_OK;
 
-    mysql_rows_settle(session);
+    mysql_rows_buffer(session);
     session->round_trips++;
     for (size_t i = 0; i < 2; i++) {
         if (mysql_send_query(session->handle, texts[i], strlen(texts[i])) != 0)
@@ -271,7 +271,7 @@ static enum status run_one(struct db_session *session, struct text sql,
         status = mysql_owed_read(session, diag);
     if (status != STATUS_OK)
         return status;
-    mysql_rows_settle(session);
+    mysql_rows_buffer(session);
     buffer_clear(&session->text);
     buffer_append(&session->text, sql.data, head);
     if (place != NULL)

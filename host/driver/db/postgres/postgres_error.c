@@ -208,7 +208,7 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
 
     if (sqlstate[0] == '\0') /* an error from libpq, not from the server */
         return lost(PQresultErrorMessage(result), diag);
-    /* An exclusion constraint on bytes stands in for a unique index. */
+    /* An exclusion constraint on bytes serves as a unique index. */
     if (strcmp(sqlstate, "23P01") == 0 &&
         strstr(field(result, PG_DIAG_MESSAGE_DETAIL), ")=(\\x") != NULL)
         status = STATUS_UNIQUE;

@@ -171,16 +171,16 @@ static void set_deadline(struct db_session *session, int64_t at_us)
                                  at_us != 0 ? past_deadline : NULL, session);
 }
 
-/* Opens the same database file again. If `settled`, the previous connection has
- * already handled a missing -wal, so there is no wait for it. */
-static enum status open_same(struct db_session *session, bool settled,
+/* Opens the same database file again. If `wal_saved`, the previous connection
+ * has already handled a missing -wal, so there is no wait for it. */
+static enum status open_same(struct db_session *session, bool wal_saved,
                              struct diag *diag)
 {
     enum status status = sqlite_identity_same(&session->identity, diag);
 
     if (status == STATUS_OK)
         status = sqlite_file_open(session, false, diag);
-    if (status == STATUS_OK && !settled)
+    if (status == STATUS_OK && !wal_saved)
         status = sqlite_identity_await_complete(session->handle,
                                                 session->busy_timeout, diag);
     return status == STATUS_OK ? sqlite_file_configure(session, diag) : status;
@@ -201,8 +201,8 @@ static enum status reconnect(struct db_session *session, const char *url,
     }
     if (was_open) {
         (void)roll_back(session, NULL);
-        status = sqlite_identity_settle(&session->identity, session->handle,
-                                        diag);
+        status = sqlite_identity_save_wal(&session->identity, session->handle,
+                                          diag);
         if (status != STATUS_OK)
             return status;
     }

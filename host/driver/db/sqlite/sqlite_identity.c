@@ -224,8 +224,8 @@ static enum status save_deleted_wal(const struct sqlite_known_file *wal,
     return STATUS_OK;
 }
 
-enum status sqlite_identity_settle(const struct sqlite_identity *identity,
-                                   sqlite3 *handle, struct diag *diag)
+enum status sqlite_identity_save_wal(const struct sqlite_identity *identity,
+                                     sqlite3 *handle, struct diag *diag)
 {
     const struct sqlite_known_file *files = identity->files;
     const enum place database = place_of(&files[SQLITE_PART_MAIN]);

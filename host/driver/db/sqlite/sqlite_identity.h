@@ -54,9 +54,9 @@ enum status sqlite_identity_await_complete(sqlite3 *handle, int64_t timeout_us,
  * because a moved file may still be put back. PERMANENT means that the commits
  * cannot be saved.
  */
-enum status sqlite_identity_settle(const struct sqlite_identity *identity,
-                                   sqlite3 *handle,
-                                   struct diag *diag) MUST_CHECK;
+enum status sqlite_identity_save_wal(const struct sqlite_identity *identity,
+                                     sqlite3 *handle,
+                                     struct diag *diag) MUST_CHECK;
 
 /** Call before sqlite3_close, which would checkpoint and delete a -wal that
  * may be another connection's. Afterwards only the database file is known. */

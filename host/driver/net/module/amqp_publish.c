@@ -79,9 +79,9 @@ static void confirm(const struct confirms *confirms, uint64_t tag,
     if (last >= confirms->count)
         return;
     for (uint64_t i = multiple ? 0 : last; i <= last; i++)
-        transport_settle(confirms->batch,
-                         &confirms->batch->sends[confirms->index[i]], outcome,
-                         "RabbitMQ refused the message; the queue may be full");
+        transport_set_outcome(
+            confirms->batch, &confirms->batch->sends[confirms->index[i]],
+            outcome, "RabbitMQ refused the message; the queue may be full");
 }
 
 static struct text returned_header(const amqp_basic_properties_t *properties,
@@ -120,18 +120,18 @@ static enum status take_return(struct rabbit *rabbit,
 {
     amqp_frame_t head;
     enum status status = rabbit_frame(rabbit, AMQP_FRAME_HEADER, &head, diag);
-    size_t before = batch->unsettled;
+    size_t before = batch->outstanding;
 
     for (size_t i = 0; status == STATUS_OK && i < batch->count; i++) {
         struct transport_send *send = &batch->sends[i];
 
-        if (send->settled ||
+        if (send->has_outcome ||
             !is_returned(head.payload.properties.decoded, send))
             continue;
         send->result->doubt = CONNECTOR_DOUBT_REFUSED;
-        transport_settle(batch, send, CONNECTOR_OUTAGE, UNROUTABLE);
+        transport_set_outcome(batch, send, CONNECTOR_OUTAGE, UNROUTABLE);
     }
-    if (status == STATUS_OK && batch->unsettled == before)
+    if (status == STATUS_OK && batch->outstanding == before)
         return diag_set(diag, STATUS_UNAVAILABLE, UNROUTABLE);
     return status;
 }
@@ -158,19 +158,19 @@ static enum status await_confirm(struct rabbit *rabbit,
 }
 
 /* RabbitMQ reveals its size limit only in the text that closes the channel. */
-static bool settle_oversize(struct transport_batch *batch, const char *reason)
+static bool reject_oversize(struct transport_batch *batch, const char *reason)
 {
     const char *limit = strstr(reason, "max size ");
-    size_t before = batch->unsettled, max;
+    size_t before = batch->outstanding, max;
 
     if (limit == NULL || strstr(reason, "PRECONDITION_FAILED") != reason)
         return false;
     max = strtoul(limit + strlen("max size "), NULL, 10);
     for (size_t i = 0; max > 0 && i < batch->count; i++)
         if (batch->sends[i].wire.body.len > max)
-            transport_settle(batch, &batch->sends[i], CONNECTOR_OVERSIZE,
-                             reason);
-    return batch->unsettled < before;
+            transport_set_outcome(batch, &batch->sends[i], CONNECTOR_OVERSIZE,
+                                  reason);
+    return batch->outstanding < before;
 }
 
 enum status rabbit_publish(void *session, struct transport_batch *batch,
@@ -190,15 +190,16 @@ enum status rabbit_publish(void *session, struct transport_batch *batch,
         struct transport_send *send = &batch->sends[i];
 
         if (wire_header_bytes(&send->wire) + PROPERTIES_BYTES > frame_max) {
-            transport_settle(
+            transport_set_outcome(
                 batch, send, CONNECTOR_OVERSIZE,
                 "the headers exceed an AMQP frame; reduce the metadata");
             continue;
         }
         if (has_illegal_header(&send->wire)) {
-            transport_settle(batch, send, CONNECTOR_REJECTED,
-                             "RabbitMQ reserves the headers CC and BCC, and "
-                             "a header's name has at most 255 bytes");
+            transport_set_outcome(
+                batch, send, CONNECTOR_REJECTED,
+                "RabbitMQ reserves the headers CC and BCC, and "
+                "a header's name has at most 255 bytes");
             continue;
         }
         status = rabbit_status(rabbit, send_one(rabbit, send, batch->arena),
@@ -206,10 +207,10 @@ enum status rabbit_publish(void *session, struct transport_batch *batch,
         confirms.index[confirms.count++] = i;
         rabbit->tag++;
     }
-    while (status == STATUS_OK && batch->unsettled > 0)
+    while (status == STATUS_OK && batch->outstanding > 0)
         status = await_confirm(rabbit, &confirms, diag);
     rabbit->deadline = 0;
-    if (status == STATUS_REFUSED && settle_oversize(batch, diag->message))
+    if (status == STATUS_REFUSED && reject_oversize(batch, diag->message))
         return STATUS_LIMIT;
     return status;
 }

@@ -29,8 +29,8 @@ void kafka_on_delivery(rd_kafka_t *client, const rd_kafka_message_t *message,
     (void)client;
     /* A broker refuses a whole record batch, whichever record is at fault. */
     if (kafka->batch != NULL && (!refused || kafka->alone))
-        transport_settle(kafka->batch, message->_private, outcome,
-                         rd_kafka_err2str(message->err));
+        transport_set_outcome(kafka->batch, message->_private, outcome,
+                              rd_kafka_err2str(message->err));
 }
 
 static void produce(struct kafka *kafka, struct transport_send *send)
@@ -59,8 +59,9 @@ static void produce(struct kafka *kafka, struct transport_send *send)
                                sizeof(record) / sizeof(record[0]));
     if (error == NULL)
         return;
-    transport_settle(kafka->batch, send, outcome_of(rd_kafka_error_code(error)),
-                     rd_kafka_error_string(error));
+    transport_set_outcome(kafka->batch, send,
+                          outcome_of(rd_kafka_error_code(error)),
+                          rd_kafka_error_string(error));
     rd_kafka_error_destroy(error);
     rd_kafka_headers_destroy(headers);
 }
@@ -97,7 +98,7 @@ enum status kafka_publish(void *session, struct transport_batch *batch,
     for (size_t i = 0; status == STATUS_OK && i < batch->count; i++) {
         struct transport_send *send = &batch->sends[i];
 
-        if (!send->settled) {
+        if (!send->has_outcome) {
             produce(kafka, send);
             status = await_reports(kafka, diag);
         }

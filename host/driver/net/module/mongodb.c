@@ -255,9 +255,10 @@ static enum status mongodb_claim(void *self, const struct relay_claim *claim,
     return raise_checkpoint(mongo, highest, diag);
 }
 
-static enum status mongodb_settle(void *self, const struct relay_claim *claim,
-                                  const struct relay_outcome *outcome,
-                                  struct diag *diag)
+static enum status mongodb_store_outcomes(void *self,
+                                          const struct relay_claim *claim,
+                                          const struct relay_outcome *outcome,
+                                          struct diag *diag)
 {
     struct mongodb *mongo = self;
     mongoc_bulk_operation_t *bulk = begin(mongo->outbox);
@@ -311,7 +312,7 @@ static enum status mongodb_open(const char *url,
     static const struct relay_source_ops ops = {
         .scan = mongodb_scan,
         .claim = mongodb_claim,
-        .settle = mongodb_settle,
+        .store_outcomes = mongodb_store_outcomes,
         .close = mongodb_close,
         .remote = true,
     };

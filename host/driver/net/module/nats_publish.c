@@ -59,15 +59,16 @@ static void queue_all(struct nats_link *link, struct transport_batch *batch)
         struct transport_send *send = &batch->sends[i];
 
         if (!write_headers(send, subject, &headers))
-            transport_settle(batch, send, CONNECTOR_REJECTED,
-                             "a NATS header cannot contain a line break, and "
-                             "its name cannot contain a colon or a space");
+            transport_set_outcome(
+                batch, send, CONNECTOR_REJECTED,
+                "a NATS header cannot contain a line break, and "
+                "its name cannot contain a colon or a space");
         else if ((int64_t)(headers.len + send->wire.body.len) >
                  link->max_payload)
-            transport_settle(
+            transport_set_outcome(
                 batch, send, CONNECTOR_OVERSIZE,
                 "the message exceeds the NATS server's max_payload");
-        if (send->settled)
+        if (send->has_outcome)
             link->token++;
         else
             nats_link_queue(link, text_of(subject), buffer_text(&headers),
@@ -89,14 +90,15 @@ static void take_reply(struct transport_batch *batch,
     error = nats_link_member(reply, "error");
     code = nats_link_integer(error, "err_code");
     if (code != 0)
-        transport_settle(batch, send,
-                         code == MESSAGE_TOO_LARGE || code == HEADERS_TOO_LARGE
-                             ? CONNECTOR_OVERSIZE
-                             : CONNECTOR_OUTAGE,
-                         arena_string(batch->arena, error.raw));
+        transport_set_outcome(batch, send,
+                              code == MESSAGE_TOO_LARGE ||
+                                      code == HEADERS_TOO_LARGE
+                                  ? CONNECTOR_OVERSIZE
+                                  : CONNECTOR_OUTAGE,
+                              arena_string(batch->arena, error.raw));
     else if (error.kind == JSON_NULL &&
              nats_link_member(reply, "stream").kind == JSON_STRING)
-        transport_settle(batch, send, CONNECTOR_SENT, NULL);
+        transport_set_outcome(batch, send, CONNECTOR_SENT, NULL);
 }
 
 /* An idle publisher answers no pings, so the server closes its connection after
@@ -130,7 +132,7 @@ enum status jetstream_publish(void *session, struct transport_batch *batch,
         return status;
     queue_all(link, batch);
     status = nats_link_flush(link, batch->deadline, diag);
-    while (status == STATUS_OK && batch->unsettled > 0) {
+    while (status == STATUS_OK && batch->outstanding > 0) {
         struct nats_frame reply;
         int64_t token;
 

@@ -105,7 +105,7 @@ static bool is_large(const struct transport_send *send)
     return send->wire.body.len + wire_header_bytes(&send->wire) > ALWAYS_FITS;
 }
 
-/* Settles the large entry, or with NULL all small ones. */
+/* Sets the outcome of the large entry, or with NULL of all small ones. */
 static enum status confirm(struct redis *redis, struct transport_batch *batch,
                            const struct transport_send *large,
                            struct diag *diag)
@@ -115,7 +115,8 @@ static enum status confirm(struct redis *redis, struct transport_batch *batch,
     for (size_t i = 0; status == STATUS_OK && i < batch->count; i++)
         if (large != NULL ? &batch->sends[i] == large
                           : !is_large(&batch->sends[i]))
-            transport_settle(batch, &batch->sends[i], CONNECTOR_SENT, NULL);
+            transport_set_outcome(batch, &batch->sends[i], CONNECTOR_SENT,
+                                  NULL);
     return status;
 }
 
@@ -140,13 +141,14 @@ static enum status publish_large(struct redis *redis,
         return confirm(redis, batch, send, diag);
     if (status == STATUS_REFUSED &&
         strstr(link->reply->str, "invalid bulk length") != NULL)
-        transport_settle(batch, send, CONNECTOR_OVERSIZE,
-                         "the message exceeds Redis's proto-max-bulk-len");
+        transport_set_outcome(batch, send, CONNECTOR_OVERSIZE,
+                              "the message exceeds Redis's proto-max-bulk-len");
     else if (status == STATUS_UNAVAILABLE)
-        transport_settle(batch, send, CONNECTOR_OUTAGE,
-                         "Redis closed the connection; the message may exceed "
-                         "its client-query-buffer-limit");
-    return send->settled ? STATUS_LIMIT : status;
+        transport_set_outcome(
+            batch, send, CONNECTOR_OUTAGE,
+            "Redis closed the connection; the message may exceed "
+            "its client-query-buffer-limit");
+    return send->has_outcome ? STATUS_LIMIT : status;
 }
 
 static enum status redis_publish(void *session, struct transport_batch *batch,
@@ -155,7 +157,7 @@ static enum status redis_publish(void *session, struct transport_batch *batch,
     struct redis *redis = session;
     enum status status = redis_before_adding(redis, batch, diag);
 
-    if (status != STATUS_OK || batch->unsettled == 0)
+    if (status != STATUS_OK || batch->outstanding == 0)
         return status;
     for (size_t i = 0; i < batch->count; i++)
         if (!is_large(&batch->sends[i]))
@@ -166,12 +168,13 @@ static enum status redis_publish(void *session, struct transport_batch *batch,
             continue;
         status = redis_link_read(&redis->link, batch->deadline, diag);
         if (status == STATUS_OK && redis->replicas.wanted == 0)
-            transport_settle(batch, &batch->sends[i], CONNECTOR_SENT, NULL);
+            transport_set_outcome(batch, &batch->sends[i], CONNECTOR_SENT,
+                                  NULL);
     }
     if (status == STATUS_OK)
         status = confirm(redis, batch, NULL, diag);
     for (size_t i = 0; status == STATUS_OK && i < batch->count; i++)
-        if (!batch->sends[i].settled)
+        if (!batch->sends[i].has_outcome)
             status = publish_large(redis, batch, &batch->sends[i], diag);
     return status;
 }

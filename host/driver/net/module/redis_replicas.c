@@ -62,7 +62,7 @@ static void report_short(struct redis *redis, struct transport_batch *batch,
                    r->fixed ? "the option replicas requires them"
                             : "sending continues with fewer within a minute");
     for (size_t i = 0; i < batch->count; i++)
-        transport_settle(batch, &batch->sends[i], CONNECTOR_OUTAGE, error);
+        transport_set_outcome(batch, &batch->sends[i], CONNECTOR_OUTAGE, error);
 }
 
 enum status redis_before_adding(struct redis *redis,

@@ -43,7 +43,7 @@ void redis_add_entry(const redisReply *entry,
                      struct transport_receipt *receipt);
 
 /* redis_replicas.c: an entry counts as sent once the replicas have it. Both
- * calls settle the batch as an outage if too few replicas are there. */
+ * calls set the batch's outcomes to an outage if too few replicas are there. */
 
 enum status redis_replicas_option(const struct endpoint *endpoint,
                                   struct redis_replicas *out,

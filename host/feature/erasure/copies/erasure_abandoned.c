@@ -29,7 +29,7 @@ static bool is_sole(const struct search *s, struct text key)
 {
     struct arena scratch = ARENA_EMPTY;
     const int64_t at = map_get(
-        &s->work->settled,
+        &s->work->accounted,
         erasure_work_pair(&scratch, text_of(s->table->owner), key));
 
     arena_free(&scratch);
@@ -194,7 +194,7 @@ static enum status redact_row(const struct search *s, struct row *row,
     if (derives && !holds)
         advise(s, row);
     if (work->order->dry_run && written && !holds)
-        erasure_work_settle(work, id);
+        erasure_work_account_for(work, id);
     return status;
 }
 

@@ -358,7 +358,7 @@ static void report_row(const struct search *s, const struct copy *copy,
         entry.reason = "the message was sent; its receiver may have a copy";
     }
     if (reason != NULL || (work->order->dry_run && !holds))
-        erasure_work_settle(work, copy->id);
+        erasure_work_account_for(work, copy->id);
     if (entry.reason != NULL)
         erasure_report_add(
             work->report, &work->report->remaining, &entry,

@@ -66,7 +66,7 @@ static enum status rewrite_row(struct erasure_work *work,
         return STATUS_OK;
     erasure_work_erased(work, "undelivered", table, row->consumer.data, 1);
     if (work->order->dry_run)
-        erasure_work_settle(work, typed_store_id(&work->arena, &row->id));
+        erasure_work_account_for(work, typed_store_id(&work->arena, &row->id));
     message_copy_write(&change.after, &text);
     status = erasure_work_update(work, table, "id", row->id, "message_copy",
                                  buffer_text(&text), diag);

@@ -82,7 +82,7 @@ static void add_person(void *arg, const struct erasure_person *who)
     const bool same = text_equal(who->tag, n->work->subject->tag);
 
     if (!same || !event_rewrite_is_subject(n->work->subject, id)) {
-        c->rival |= same;
+        c->same_tag |= same;
         c->several |= c->other.data != NULL && !text_equal(c->other, id);
         if (c->other.data == NULL)
             c->other = arena_copy(c->arena, id);

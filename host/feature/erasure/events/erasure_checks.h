@@ -46,7 +46,7 @@ struct erasure_census {
     struct erasure_names spellings; /* of the subject, without repeats */
     struct text other;              /* the first other person, of any tag */
     bool several;                   /* there is a further one */
-    bool rival;                     /* one of them has the subject's tag */
+    bool same_tag;                  /* one of them has the subject's tag */
 };
 
 /** Adds the subjects of an event. In an undeclared event, a member with the

@@ -10,7 +10,7 @@ void erasure_due_keep(struct erasure_work *work, struct text id,
                       struct text type)
 {
     erasure_work_keep_line(work, DUE, id);
-    erasure_work_settle(work, id);
+    erasure_work_account_for(work, id);
     if (type.data != NULL)
         erasure_work_keep_line(work, DUE_TYPE, type);
 }

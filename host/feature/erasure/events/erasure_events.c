@@ -466,7 +466,7 @@ static enum status rewrite_found(struct erasure_work *work,
             continue;
         }
         if (work->order->dry_run && matches_in(work, &change.after) == 0)
-            erasure_work_settle(work, c.ids[i]);
+            erasure_work_account_for(work, c.ids[i]);
         status = replace_typed(env, &s->events[i], &change.after, diag);
         erasure_work_erased(work, held.place, held.table, held.name, 1);
     }

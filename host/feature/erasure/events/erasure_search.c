@@ -60,7 +60,7 @@ static void note_stream(struct search *s, const struct message *events,
                                             events->aggregate_type,
                                             events->aggregate_id),
                           link);
-    for (size_t i = 0; !people->rival && i < count; i++) {
+    for (size_t i = 0; !people->same_tag && i < count; i++) {
         const struct text id = typed_store_id(&work->arena, &events[i].id);
         bool added;
 
@@ -109,7 +109,7 @@ static enum status read_stream(struct search *s, struct text type,
                 event_rewrite_is_subject(work->subject, id);
     s->listed[s->streams.count - 1] = (struct erasure_stream){type, id,
                                                               by_number};
-    if (by_number && people.rival) /* another customer's order 7 */
+    if (by_number && people.same_tag) /* another customer's order 7 */
         s->count = earlier;
     if (total > 0 && people.spellings.count > 0)
         note_stream(s, events, total, &people);

@@ -329,8 +329,8 @@ static enum status take_fields(struct folding *f, size_t index,
     return STATUS_OK;
 }
 
-static enum status take_rival(void *arg, const struct message *event,
-                              struct diag *diag)
+static enum status take_held_elsewhere(void *arg, const struct message *event,
+                                       struct diag *diag)
 {
     struct folding *f = arg;
     struct erasure_work *work = f->fold->work;
@@ -338,15 +338,15 @@ static enum status take_rival(void *arg, const struct message *event,
     (void)diag;
     if (erasure_work_owns(work, event->key))
         return STATUS_OK;
-    erased_values_add_held(&f->rivals, work->values, event->payload);
-    erased_values_add_held(&f->rivals, work->values, event->metadata);
+    erased_values_add_held(&f->held_elsewhere, work->values, event->payload);
+    erased_values_add_held(&f->held_elsewhere, work->values, event->metadata);
     return STATUS_OK;
 }
 
 /* Older code may have brought any event of the sources to a shared row, and an
  * archive may hold any value. */
-static enum status add_rivals(struct folding *f, size_t index,
-                              struct diag *diag)
+static enum status add_held_elsewhere(struct folding *f, size_t index,
+                                      struct diag *diag)
 {
     const struct erasure_fold *fold = f->fold;
     const struct declaration *d = fold->declaration;
@@ -355,19 +355,19 @@ static enum status add_rivals(struct folding *f, size_t index,
     if (erasure_work_owns(fold->work, f->keys[index]) ||
         fold->models[index].foreign)
         return STATUS_OK;
-    if (f->rivals.arena == NULL) {
-        f->rivals.arena = &fold->work->arena;
+    if (f->held_elsewhere.arena == NULL) {
+        f->held_elsewhere.arena = &fold->work->arena;
         if (fold->archived)
-            erased_values_add_all(&f->rivals, fold->work->values);
+            erased_values_add_all(&f->held_elsewhere, fold->work->values);
         for (size_t s = 0;
              status == STATUS_OK && !fold->archived && s < d->nsources; s++)
             if (topic_table_source(d->sources[s]) == NULL)
                 status = erasure_search_all(fold->work, d->sources[s],
                                             &(struct event_filter){.ntypes = 0},
-                                            take_rival, f, diag);
+                                            take_held_elsewhere, f, diag);
     }
-    erased_values_add_all(&f->merges[index].shared, &f->rivals);
-    f->merges[index].sole &= f->rivals.count == 0;
+    erased_values_add_all(&f->merges[index].shared, &f->held_elsewhere);
+    f->merges[index].sole &= f->held_elsewhere.count == 0;
     return status;
 }
 
@@ -430,7 +430,7 @@ static enum status run_once(struct folding *f, struct diag *diag)
     struct arena *arena = &work->arena;
     const bool owns_id = erasure_work_owns(work, work->subject->value);
     struct failure ignored;
-    bool settled;
+    bool certain;
     enum status status;
 
     f->tracks = mem_alloc(SIDES * count * sizeof(*f->tracks));
@@ -449,12 +449,12 @@ static enum status run_once(struct folding *f, struct diag *diag)
     status = fold_sources(f, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = conclude(f, i, diag);
-    settled = erasure_history_settle(&f->history);
+    certain = erasure_history_finish(&f->history);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if ((!settled && (f->fold->was_changed || f->fold->archived)) ||
+        if ((!certain && (f->fold->was_changed || f->fold->archived)) ||
             !(is_stored(f, SIDES * i + ORIGINAL) ||
               is_stored(f, SIDES * i + ERASED)))
-            status = add_rivals(f, i, diag);
+            status = add_held_elsewhere(f, i, diag);
     f->ahead = true;
     if (status == STATUS_OK)
         status = fold_sources(f, diag);

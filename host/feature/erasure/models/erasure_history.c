@@ -91,10 +91,10 @@ void erasure_history_pair(struct erasure_history *history, struct text key,
         (void)pair(history, key, erased, result, others);
 }
 
-bool erasure_history_settle(struct erasure_history *history)
+bool erasure_history_finish(struct erasure_history *history)
 {
     const struct erasure_topic *records = &history->fold->records;
-    bool settled = true;
+    bool certain = true;
 
     for (size_t i = 0; i < records->count; i++) {
         const struct erasure_twin *first = &history->twins[i];
@@ -110,9 +110,9 @@ bool erasure_history_settle(struct erasure_history *history)
             record->after.payload = first->varies ? record->before.payload
                                                   : first->erased;
         }
-        settled &= !records->changes[i].guessed;
+        certain &= !records->changes[i].guessed;
     }
-    return settled;
+    return certain;
 }
 
 void erasure_history_merge(struct erasure_history *history,

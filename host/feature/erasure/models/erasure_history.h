@@ -23,7 +23,7 @@ void erasure_history_pair(struct erasure_history *history, struct text key,
                           const struct message *others);
 
 /** Ends the pairing. Returns whether every record has a certain result. */
-bool erasure_history_settle(struct erasure_history *history);
+bool erasure_history_finish(struct erasure_history *history);
 
 /** Erases the other records, after the rows. `merges` is by model. */
 void erasure_history_merge(struct erasure_history *history,

@@ -405,7 +405,7 @@ static void note_judged(const struct erasure_fold *fold)
                                           ? work->values
                                           : &model->shared;
         (void)map_put(
-            &work->settled,
+            &work->accounted,
             erasure_work_pair(&work->arena, text_of(d->name), model->key),
             (int64_t)work->njudged++, &added);
     }

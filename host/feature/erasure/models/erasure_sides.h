@@ -35,8 +35,8 @@ struct folding {
     struct arena scratch;
     struct buffer json;
     struct failure failure;
-    struct erased_values rivals; /* those that other events hold, once read */
-    struct diag archives;        /* names the files, if fold->archived */
+    struct erased_values held_elsewhere; /* by other events, once read */
+    struct diag archives; /* names the files, if fold->archived */
 
     /* the current source and message */
     const struct declaration *declaration;

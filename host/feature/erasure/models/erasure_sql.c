@@ -12,7 +12,7 @@
 #define GENERATION_MAX 96
 /* A running side-by-side rebuild may have read the original events, so its
  * switch must not count as a rebuild. */
-#define UNSETTLED "unsettled"
+#define UNKNOWN_GENERATION "unsettled"
 
 /* What the projection reads of the subject. */
 struct exposure {
@@ -83,7 +83,7 @@ static bool has_missed(const struct erasure_work *work,
             line[len] == ' ' ? strcspn(line + len + 1, "\n") : 0};
 
         if (text_equal(stored, text_of(generation)) ||
-            (text_equal(stored, TEXT_LITERAL(UNSETTLED)) &&
+            (text_equal(stored, TEXT_LITERAL(UNKNOWN_GENERATION)) &&
              text_equal(name, text_of(d->name))))
             return true;
     }
@@ -201,7 +201,8 @@ enum status erasure_sql_check(struct erasure_work *work,
         erasure_work_obstacle(work, PLACE, d->name, "%s",
                               remedy(handles, current));
         buffer_printf(&work->copies, PLACE " %s %s\n",
-                      shadow == STATUS_OK ? generation : UNSETTLED, d->name);
+                      shadow == STATUS_OK ? generation : UNKNOWN_GENERATION,
+                      d->name);
     }
     for (size_t s = 0; status == STATUS_OK && receives && s < d->nsources; s++)
         status = check_spellings(work, declaration_source(d, s), diag);

@@ -200,7 +200,7 @@ static void find_uniques(const struct erasure_namesakes *n, struct text text,
 enum pass {
     PASS_VALUES, /* who has an erased value */
     PASS_SIGNS,  /* their keys and personal values */
-    PASS_RIVALS, /* which of those other people have too */
+    PASS_SHARED, /* which of those other people have too */
     PASSES,
 };
 
@@ -228,8 +228,8 @@ static void take_value(void *arg, const struct erased_value *item,
         hold(r->n, r->holder, item, r->declared);
 }
 
-static void take_rival(void *arg, struct text value,
-                       const struct erasure_holder *person)
+static void take_shared(void *arg, struct text value,
+                        const struct erasure_holder *person)
 {
     const struct reading *r = arg;
 
@@ -246,7 +246,7 @@ static void search_cells(struct reading *r)
             (void)erased_values_find(r->n->values, r->row->cells[i], take_value,
                                      r);
         else
-            find_uniques(r->n, r->row->cells[i], take_rival, r);
+            find_uniques(r->n, r->row->cells[i], take_shared, r);
     }
 }
 
@@ -299,10 +299,10 @@ static void take_person(void *arg, const struct erasure_person *who)
     if (r->pass == PASS_SIGNS && r->holder != NULL)
         add_signs(r, who);
     /* An undeclared member may hold another system's id of the same person. */
-    if (r->pass == PASS_RIVALS && stream != NULL &&
+    if (r->pass == PASS_SHARED && stream != NULL &&
         r->declared >= stream->declared)
         stream->shared |= stream->person != r->holder;
-    if (r->pass == PASS_VALUES || (r->pass == PASS_RIVALS && r->declared))
+    if (r->pass == PASS_VALUES || (r->pass == PASS_SHARED && r->declared))
         search_cells(r);
 }
 
@@ -328,7 +328,7 @@ static enum status take_event(void *arg, const struct erasure_row *row,
         row->roles[ROLE_STREAM].data != NULL) {
         r.holder = stream_of(&r, true);
         search_cells(&r);
-    } else if (r.pass == PASS_RIVALS && !r.declared && own) {
+    } else if (r.pass == PASS_SHARED && !r.declared && own) {
         r.holder = NULL;
         search_cells(&r);
     }

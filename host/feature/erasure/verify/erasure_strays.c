@@ -29,7 +29,7 @@ static void report(const struct stray *s, const char *type, const char *reason)
     const struct erasure_entry entry = {
         "events", .name = type, .reason = reason, .count = 1, .unclear = true};
 
-    if (map_get(&work->settled, s->id) == MAP_ABSENT)
+    if (map_get(&work->accounted, s->id) == MAP_ABSENT)
         erasure_report_add(work->report, &work->report->remaining, &entry,
                            s->id);
     erasure_due_keep(work, s->id, TEXT_NONE);

@@ -145,7 +145,7 @@ static const struct erased_values *judged_in(const struct erasure_work *work,
 {
     const enum erasure_kind kind = row->table->layout->kind;
     const int64_t at = map_get(
-        &work->settled,
+        &work->accounted,
         erasure_work_pair(arena,
                           kind == KIND_STATE ? row->roles[ROLE_NAME]
                                              : text_of(row->table->owner),
@@ -336,7 +336,7 @@ static void judge_row(struct search *s, struct request *r,
         if (t->columns[i].searched)
             erased_values_add_held(&r->common, work->values, row->cells[i]);
     if (row->roles[ROLE_ID].data != NULL &&
-        map_get(&work->settled, row->roles[ROLE_ID]) != MAP_ABSENT)
+        map_get(&work->accounted, row->roles[ROLE_ID]) != MAP_ABSENT)
         return;
     m.linked |= m.known != NULL;
     find_matches(&m, row);
@@ -410,8 +410,9 @@ static void report_row(struct request *r, const struct erasure_table *t,
 
 /* Reads the rest of a row from the spool, and reports it unless it is other
  * subjects'. */
-static enum status settle_row(struct search *s, const struct erasure_table *t,
-                              struct text *texts, struct diag *diag)
+static enum status judge_spooled_row(struct search *s,
+                                     const struct erasure_table *t,
+                                     struct text *texts, struct diag *diag)
 {
     struct request *r;
     size_t index;
@@ -494,7 +495,7 @@ static enum status search_table(struct search *s, const struct erasure_table *t,
     while (status == STATUS_OK && !s->again &&
            (arena_reset(&s->scratch),
             erasure_spool_next(&s->spool, &s->scratch, texts)))
-        status = settle_row(s, t, texts, diag);
+        status = judge_spooled_row(s, t, texts, diag);
     if (status != STATUS_OK)
         diag_wrap(diag, "searching %s", t->name);
     return erasure_spool_close(

@@ -172,7 +172,7 @@ static void run_next(struct dev *dev, const volatile sig_atomic_t *stop)
 }
 
 /* The user may have stopped, deleted or replaced the database. */
-static bool claim_database(struct dev *dev)
+static bool init_database(struct dev *dev)
 {
     struct diag diag;
 
@@ -184,7 +184,7 @@ static bool claim_database(struct dev *dev)
         memset(dev->trace.after, 0, sizeof(dev->trace.after));
         dev->follows = false;
     }
-    if (dev_setup_claim(&dev->setup, &dev->next->settings, &diag) ==
+    if (dev_setup_database(&dev->setup, &dev->next->settings, &diag) ==
         STATUS_OK) {
         dev->reconnect_at = 0;
         return true;
@@ -209,7 +209,7 @@ static enum status run(struct dev *dev, struct cli *cli, struct diag *diag)
     if (load(dev, diag) != STATUS_OK)
         print_failure(dev, diag, false);
     while (status == STATUS_OK && !*stop) {
-        if (!poll_files(dev, false) || !claim_database(dev)) {
+        if (!poll_files(dev, false) || !init_database(dev)) {
             dev_http_refuse(&dev->http, &cli->settings);
             system_sleep(WAIT_US);
             continue;

@@ -222,8 +222,8 @@ enum status dev_database_check_unused(const struct settings *settings,
     return status == STATUS_BUSY ? status : STATUS_OK;
 }
 
-enum status dev_database_claim(const struct settings *settings, bool reset,
-                               struct diag *diag)
+enum status dev_database_init(const struct settings *settings, bool reset,
+                              struct diag *diag)
 {
     struct tables found = {.count = 0};
     struct db *db = NULL;

@@ -16,8 +16,8 @@ enum status dev_database_lock(const char *folder, int *fd,
 
 /** Marks a database without tables. REFUSED if it has tables and no mark.
  * With `reset`, it then drops all other tables. */
-enum status dev_database_claim(const struct settings *settings, bool reset,
-                               struct diag *diag) MUST_CHECK;
+enum status dev_database_init(const struct settings *settings, bool reset,
+                              struct diag *diag) MUST_CHECK;
 
 /** BUSY if a host other than `instance` is running on the database. */
 enum status dev_database_check_unused(const struct settings *settings,

@@ -160,8 +160,9 @@ static enum status accept_values(struct dev_change *change,
 }
 
 /* Handles the findings that do not depend on the consumers' progress. */
-static enum status settle(struct dev_change *change, const struct plan *plan,
-                          const struct finding *f, struct diag *diag)
+static enum status handle_finding(struct dev_change *change,
+                                  const struct plan *plan,
+                                  const struct finding *f, struct diag *diag)
 {
     const struct declaration *d = dev_change_find(change, f->name);
 
@@ -290,7 +291,7 @@ enum status dev_prepare(struct dev_change *change, struct diag *diag)
     if (status == STATUS_OK)
         status = dev_effects_start(change, diag);
     for (size_t i = 0; status == STATUS_OK && i < plan.count; i++)
-        status = settle(change, &plan, &plan.findings[i], diag);
+        status = handle_finding(change, &plan, &plan.findings[i], diag);
     if (status == STATUS_OK && !plan_is_deployable(&plan))
         status = unblock_all(change, diag);
     if (status == STATUS_OK)

@@ -83,7 +83,7 @@ static void choose_instance(struct dev_setup *setup, const char *folder)
 static enum status take_database(struct dev_setup *setup, const struct cli *cli,
                                  struct diag *diag)
 {
-    enum status status = dev_database_claim(&cli->settings, false, diag);
+    enum status status = dev_database_init(&cli->settings, false, diag);
 
     choose_instance(setup, cli->settings.app_dir);
     /* The folder's lock protects its own file, even in a copy of the folder. */
@@ -91,7 +91,7 @@ static enum status take_database(struct dev_setup *setup, const struct cli *cli,
         status = dev_database_check_unused(&cli->settings, setup->instance,
                                            diag);
     return status == STATUS_OK && cli_given(cli, "reset")
-               ? dev_database_claim(&cli->settings, true, diag)
+               ? dev_database_init(&cli->settings, true, diag)
                : status;
 }
 
@@ -101,8 +101,9 @@ bool dev_setup_is_deleted(const struct dev_setup *setup)
            access(setup->database.data + strlen(DB_URL_FILE), F_OK) != 0;
 }
 
-enum status dev_setup_claim(struct dev_setup *setup,
-                            const struct settings *settings, struct diag *diag)
+enum status dev_setup_database(struct dev_setup *setup,
+                               const struct settings *settings,
+                               struct diag *diag)
 {
     enum status status = STATUS_OK;
 
@@ -111,7 +112,7 @@ enum status dev_setup_claim(struct dev_setup *setup,
             close(setup->lock);
         status = dev_database_lock(settings->app_dir, &setup->lock, diag);
     }
-    return status == STATUS_OK ? dev_database_claim(settings, false, diag)
+    return status == STATUS_OK ? dev_database_init(settings, false, diag)
                                : status;
 }
 

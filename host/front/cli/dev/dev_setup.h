@@ -14,8 +14,8 @@ struct dev_setup {
     char instance[40]; /* the id of this folder's hosts */
 };
 
-/** Loads cli->settings, binds the socket, claims or resets the database, and
- * prints how to reach both. Call dev_setup_close even after a failure. */
+/** Loads cli->settings, binds the socket, initializes or resets the database,
+ * and prints how to reach both. Call dev_setup_close even after a failure. */
 enum status dev_setup_open(struct dev_setup *setup, struct cli *cli,
                            struct dev_http *http, struct diag *diag) MUST_CHECK;
 void dev_setup_close(struct dev_setup *setup);
@@ -27,9 +27,9 @@ enum status dev_setup_events(struct cli *cli, struct dev_trace *trace,
 
 /** Whether the default database was deleted, for example by `git clean`. */
 bool dev_setup_is_deleted(const struct dev_setup *setup);
-/** Claims the database again, and creates it first if it was deleted. */
-enum status dev_setup_claim(struct dev_setup *setup,
-                            const struct settings *settings,
-                            struct diag *diag) MUST_CHECK;
+/** Initializes the database again, and creates it first if it was deleted. */
+enum status dev_setup_database(struct dev_setup *setup,
+                               const struct settings *settings,
+                               struct diag *diag) MUST_CHECK;
 
 #endif

@@ -23,8 +23,8 @@ CREATE TEMP VIEW "finally: a buffered command has appended once" AS
 SELECT n, (SELECT count(*) FROM event_store WHERE event_type = 'Shipped' AND payload ->> 'n' = n) AS shipped
 FROM events WHERE type = 'Added' AND shipped <> 1;
 
--- A deployment settles or levels the checkpoints, and then fences their owners. The rules on events check those moves.
-CREATE TRIGGER excuse_settling AFTER UPDATE OF version ON script_versions BEGIN
+-- A deployment aligns or levels the checkpoints, and then fences their owners. The rules on events check those moves.
+CREATE TRIGGER excuse_aligning AFTER UPDATE OF version ON script_versions BEGIN
   DELETE FROM unleased_moves WHERE mover = current_instance()
     AND consumer IN (SELECT consumer_name FROM consumers WHERE id = new.id
       AND consumer_name IN ('grown', 'helped', 'giver', 'taker', 'idle', 'heir'));

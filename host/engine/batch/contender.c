@@ -1,4 +1,4 @@
-#include "engine/batch/rival.h"
+#include "engine/batch/contender.h"
 
 #include "base/json.h"
 #include "engine/batch/parked.h"
@@ -41,10 +41,10 @@ static bool contains(const struct message *message, struct text value)
 
 static enum status list_once(struct consumer *c, struct diag *diag)
 {
-    if (c->batch.rivals != NULL)
+    if (c->batch.contenders != NULL)
         return STATUS_OK;
-    c->batch.rivals = arena_alloc(&c->arena, sizeof(*c->batch.rivals));
-    return alias_index_find(c, TEXT_NONE, &c->arena, c->batch.rivals, diag);
+    c->batch.contenders = arena_alloc(&c->arena, sizeof(*c->batch.contenders));
+    return alias_index_find(c, TEXT_NONE, &c->arena, c->batch.contenders, diag);
 }
 
 static bool competes(const struct unit *unit, struct text key, int64_t position,
@@ -62,7 +62,7 @@ static bool competes(const struct unit *unit, struct text key, int64_t position,
            !parked_was_applied(c, position);
 }
 
-/* A rival is only a guess, which must not cause a message to be skipped. */
+/* A contender is only a guess, which must not cause a message to be skipped. */
 static bool may_yield(const struct unit *unit)
 {
     const struct failure_policy *policy = &unit->consumer->options.policy;
@@ -72,8 +72,9 @@ static bool may_yield(const struct unit *unit)
             retry_policy_allows(&policy->retry, unit->attempt));
 }
 
-enum status rival_find(const struct unit *unit, struct text alias,
-                       struct text value, struct text *key, struct diag *diag)
+enum status contender_find(const struct unit *unit, struct text alias,
+                           struct text value, struct text *key,
+                           struct diag *diag)
 {
     struct consumer *c = unit->consumer;
     int64_t before = 0;
@@ -99,8 +100,9 @@ enum status rival_find(const struct unit *unit, struct text alias,
     if (!c->retries.any)
         return STATUS_OK;
     status = list_once(c, diag);
-    for (size_t i = 0; status == STATUS_OK && i < c->batch.rivals->count; i++) {
-        struct alias_row *row = &c->batch.rivals->items[i];
+    for (size_t i = 0; status == STATUS_OK && i < c->batch.contenders->count;
+         i++) {
+        struct alias_row *row = &c->batch.contenders->items[i];
 
         if (!competes(unit, row->key, row->position,
                       row->retried && !parked_is_dead(c, row->position),

@@ -1,4 +1,4 @@
-#include "feature/jobs/job_rivals.h"
+#include "feature/jobs/job_collisions.h"
 
 #include "model/typed/job_detail.h"
 #include "sql_statements.h"
@@ -11,7 +11,7 @@ static int compare_tasks(const void *a, const void *b)
                         text_of((*(struct task *const *)b)->job.unique));
 }
 
-static enum status load(struct job_rivals *r, struct diag *diag)
+static enum status load(struct job_collisions *r, struct diag *diag)
 {
     const struct typed_env *env = r->batch->env;
     struct jobs jobs = {.count = 0};
@@ -38,7 +38,7 @@ static enum status load(struct job_rivals *r, struct diag *diag)
 }
 
 /* Whether the job would be waiting if it had a transaction of its own. */
-static bool would_wait(const struct job_rivals *r, const struct task *task)
+static bool would_wait(const struct job_collisions *r, const struct task *task)
 {
     const struct declaration *d = r->batch->declaration;
 
@@ -52,7 +52,7 @@ static bool would_wait(const struct job_rivals *r, const struct task *task)
              (d->delivery.throttles && journal_status(&task->journal) == 429)));
 }
 
-static bool is_found(const struct job_rivals *r, const struct task *task)
+static bool is_found(const struct job_collisions *r, const struct task *task)
 {
     for (size_t i = 0; i < r->count; i++)
         if (r->found[i] == task)
@@ -60,7 +60,7 @@ static bool is_found(const struct job_rivals *r, const struct task *task)
     return false;
 }
 
-static void find_text(struct job_rivals *r, struct text text)
+static void find_text(struct job_collisions *r, struct text text)
 {
     size_t at = 0;
 
@@ -79,7 +79,7 @@ static void find_text(struct job_rivals *r, struct text text)
             r->found[r->count++] = r->unique[at];
 }
 
-enum status job_rivals_find(struct job_rivals *r, struct diag *diag)
+enum status job_collisions_find(struct job_collisions *r, struct diag *diag)
 {
     size_t count;
     const struct typed_event *events = effects_call_typed(
@@ -98,7 +98,7 @@ enum status job_rivals_find(struct job_rivals *r, struct diag *diag)
     return STATUS_OK;
 }
 
-static struct jobs jobs_of(const struct job_rivals *r)
+static struct jobs jobs_of(const struct job_collisions *r)
 {
     struct jobs jobs = {.count = 0};
 
@@ -107,7 +107,8 @@ static struct jobs jobs_of(const struct job_rivals *r)
     return jobs;
 }
 
-enum status job_rivals_expose(const struct job_rivals *r, struct diag *diag)
+enum status job_collisions_expose(const struct job_collisions *r,
+                                  struct diag *diag)
 {
     struct jobs jobs = jobs_of(r);
 
@@ -116,7 +117,7 @@ enum status job_rivals_expose(const struct job_rivals *r, struct diag *diag)
     return job_store_write(r->batch->env, JOB_UPDATE_IF_OWNED, &jobs, diag);
 }
 
-enum status job_rivals_reclaim(struct job_rivals *r, struct diag *diag)
+enum status job_collisions_reclaim(struct job_collisions *r, struct diag *diag)
 {
     const struct typed_env *env = r->batch->env;
     struct jobs exposed = jobs_of(r), kept = {.count = 0};

@@ -1,4 +1,4 @@
-#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/activation.h"
 
 #include "app/archived_reads.h"
 #include "app/deploy/apply/align.h"
@@ -24,11 +24,12 @@ static struct consumer_name name_of(const struct declaration *d)
  * consumer while the declaration cannot run: during a side-by-side rebuild, or
  * while sagas need a step that the declaration lacks. The latter lets both
  * versions run, which needs the same key function and no added type. */
-static enum status choose_version(const struct claims *all, struct claim *claim,
+static enum status choose_version(const struct activations *all,
+                                  struct activation *activation,
                                   struct owner *next, struct diag *diag)
 {
-    const struct declaration *d = claim->declaration;
-    const struct predecessor *former = &claim->former;
+    const struct declaration *d = activation->declaration;
+    const struct predecessor *former = &activation->former;
     struct application *app = all->deployment->app;
     struct saga_declared steps = removed_steps_of(
         app, d, removed_steps_are_suspended(&all->release, former, d));
@@ -41,8 +42,8 @@ static enum status choose_version(const struct claims *all, struct claim *claim,
         waits = status == STATUS_OK && side_by_side_defers(&shadow, d);
     } else if (!predecessor_has_other_key(former, d)) {
         status = saga_declared_inspect(&steps, diag);
-        claim->lacks_step = steps.missing.len > 0;
-        waits = claim->lacks_step;
+        activation->lacks_step = steps.missing.len > 0;
+        waits = activation->lacks_step;
         for (size_t i = 0; former->known && i < d->nstored; i++)
             waits &= dropped_types_was_read(former, d->stored[i]);
     }
@@ -54,31 +55,32 @@ static enum status choose_version(const struct claims *all, struct claim *claim,
     return status;
 }
 
-static enum status lock(struct claims *all, struct claim *claim, bool *locked,
-                        struct diag *diag)
+static enum status lock(struct activations *all, struct activation *activation,
+                        bool *locked, struct diag *diag)
 {
     struct application *app = all->deployment->app;
-    const struct declaration *d = claim->declaration;
+    const struct declaration *d = activation->declaration;
     const struct consumer_name name = name_of(d);
-    const struct owner *owner = &claim->former.owner;
+    const struct owner *owner = &activation->former.owner;
     struct owner next;
     enum status status = predecessor_read(&all->state, &all->manifest, &name,
-                                          &all->arena, &claim->former, diag);
+                                          &all->arena, &activation->former,
+                                          diag);
 
-    claim->next.role = OWNER_NONE;
+    activation->next.role = OWNER_NONE;
     if (status != STATUS_OK || owner->consumer_id[0] == '\0' ||
         owner_is(owner, d->version))
         return status;
-    status = choose_version(all, claim, &next, diag);
+    status = choose_version(all, activation, &next, diag);
     if (status != STATUS_OK || owner_equal(owner, &next))
         return status;
-    claim->next = next;
+    activation->next = next;
     *locked = true;
     /* Checkpoints are locked before leases, as in a batch. */
     return checkpoint_lock_all(app->db, owner->consumer_id, diag);
 }
 
-static enum status read_manifest(struct claims *all, struct diag *diag)
+static enum status read_manifest(struct activations *all, struct diag *diag)
 {
     enum status status = manifest_read(&all->state, &all->arena, &all->manifest,
                                        diag);
@@ -89,7 +91,7 @@ static enum status read_manifest(struct claims *all, struct diag *diag)
                                : status;
 }
 
-enum status claims_read(struct claims *all, struct diag *diag)
+enum status activations_read(struct activations *all, struct diag *diag)
 {
     struct application *app = all->deployment->app;
     enum status status = state_table_open(&all->state, app->db,
@@ -98,8 +100,9 @@ enum status claims_read(struct claims *all, struct diag *diag)
     return status == STATUS_OK ? read_manifest(all, diag) : status;
 }
 
-enum status claims_begin(struct claims *all, const struct declaration *list,
-                         size_t count, struct diag *diag)
+enum status activations_begin(struct activations *all,
+                              const struct declaration *list, size_t count,
+                              struct diag *diag)
 {
     struct application *app = all->deployment->app;
     bool locked = false;
@@ -121,22 +124,22 @@ enum status claims_begin(struct claims *all, const struct declaration *list,
     return status;
 }
 
-static struct type_change types_of(struct claims *all,
-                                   const struct claim *claim)
+static struct type_change types_of(struct activations *all,
+                                   const struct activation *activation)
 {
-    return (struct type_change){all->deployment->app, claim->declaration,
-                                &claim->former, &all->arena};
+    return (struct type_change){all->deployment->app, activation->declaration,
+                                &activation->former, &all->arena};
 }
 
 /* Stores the projection's new types or sources in its fingerprint. */
-static enum status keep_read_models(struct claims *all,
-                                    const struct claim *claim,
+static enum status keep_read_models(struct activations *all,
+                                    const struct activation *activation,
                                     struct diag *diag)
 {
     struct application *app = all->deployment->app;
-    const struct declaration *d = claim->declaration;
+    const struct declaration *d = activation->declaration;
     const struct consumer_name name = name_of(d);
-    const struct type_change change = types_of(all, claim);
+    const struct type_change change = types_of(all, activation);
     char text[FINGERPRINT_MAX + 1];
     struct fingerprint before;
     struct consumer_row row;
@@ -163,19 +166,22 @@ static enum status keep_read_models(struct claims *all,
 
 /* Only hosts that still run have passed the latest events, except reserved
  * ones. */
-static enum status settle_types(struct claims *all, const struct claim *claim,
-                                struct diag *diag)
+static enum status reconcile_types(struct activations *all,
+                                   const struct activation *activation,
+                                   struct diag *diag)
 {
     struct application *app = all->deployment->app;
-    const struct type_change change = types_of(all, claim);
+    const struct type_change change = types_of(all, activation);
     bool passes = false;
     enum status status = STATUS_OK;
 
-    if (declaration_is_projection(claim->declaration))
-        return claim->must_fit ? keep_read_models(all, claim, diag) : STATUS_OK;
-    if (!claim->former.owner.is_reserved &&
+    if (declaration_is_projection(activation->declaration))
+        return activation->must_fit ? keep_read_models(all, activation, diag)
+                                    : STATUS_OK;
+    if (!activation->former.owner.is_reserved &&
         (type_change_applies(&change) || align_gains_aggregates(&change)))
-        status = runners_are_working(app, claim->declaration, &passes, diag);
+        status = runners_are_working(app, activation->declaration, &passes,
+                                     diag);
     return status == STATUS_OK && passes ? align_for_types(&change, diag)
                                          : status;
 }
@@ -183,21 +189,22 @@ static enum status settle_types(struct claims *all, const struct claim *claim,
 /* The former scripts keep the consumer, but must not pass the types that the
  * new ones add. They stop before the first such event, which also brings the
  * partitions to one position. */
-static enum status reserve_types(struct claims *all, const struct claim *claim,
+static enum status reserve_types(struct activations *all,
+                                 const struct activation *activation,
                                  struct diag *diag)
 {
     struct application *app = all->deployment->app;
-    const struct consumer_name name = name_of(claim->declaration);
-    const struct type_change change = types_of(all, claim);
-    struct owner owner = claim->former.owner;
+    const struct consumer_name name = name_of(activation->declaration);
+    const struct type_change change = types_of(all, activation);
+    struct owner owner = activation->former.owner;
     struct owner_awaited awaited = {.count = 0};
     enum status status = STATUS_OK;
 
-    if (owner.role == OWNER_DEPLOYED && !owner.is_stand_in)
+    if (owner.role == OWNER_DEPLOYED && !owner.is_acting)
         status = type_change_added(&change, &awaited, diag);
     if (status != STATUS_OK || awaited.count == 0)
         return status;
-    owner.is_stand_in = true;
+    owner.is_acting = true;
     status = owner_awaited_write(&all->state, owner.consumer_id, &awaited,
                                  diag);
     if (status == STATUS_OK)
@@ -207,60 +214,63 @@ static enum status reserve_types(struct claims *all, const struct claim *claim,
                : status;
 }
 
-static enum status take(struct claims *all, struct claim *claim,
+static enum status take(struct activations *all, struct activation *activation,
                         struct diag *diag)
 {
     const struct deployment *deployment = all->deployment;
     struct application *app = deployment->app;
-    const struct consumer_name name = name_of(claim->declaration);
-    const struct owner *owner = &claim->former.owner;
+    const struct consumer_name name = name_of(activation->declaration);
+    const struct owner *owner = &activation->former.owner;
     const struct key_change change = {app, deployment->script,
-                                      claim->declaration, &claim->former,
-                                      deployment->accept};
+                                      activation->declaration,
+                                      &activation->former, deployment->accept};
     bool rekeys = false;
     enum status status;
 
-    if (claim->next.role == OWNER_ANY)
-        return owner_write(app->db, &claim->next, true, diag);
+    if (activation->next.role == OWNER_ANY)
+        return owner_write(app->db, &activation->next, true, diag);
     status = key_change_detect(&change, &rekeys, diag);
     if (status == STATUS_OK && rekeys)
         status = key_change_check(&change, diag);
-    claim->uneven = status == STATUS_REFUSED && key_change_is_indirect(&change);
-    if (claim->uneven) {
+    activation->uneven = status == STATUS_REFUSED &&
+                         key_change_is_indirect(&change);
+    if (activation->uneven) {
         all->why = *diag;
-        return reserve_types(all, claim, diag);
+        return reserve_types(all, activation, diag);
     }
     if (status == STATUS_OK && rekeys)
         status = align_for_key(&change, diag);
     if (status == STATUS_OK && rekeys)
         status = undelivered_rekey_all(&change, &all->state, diag);
-    /* Without a former key function, each partition settles alone, which a new
-     * key does not allow. */
-    if (status == STATUS_OK && (!rekeys || claim->former.own_key))
-        status = settle_types(all, claim, diag);
-    if (status == STATUS_OK && (claim->awaited.count > 0 || owner->is_stand_in))
+    /* Without a former key function, each partition is aligned alone, which a
+     * new key does not allow. */
+    if (status == STATUS_OK && (!rekeys || activation->former.own_key))
+        status = reconcile_types(all, activation, diag);
+    if (status == STATUS_OK &&
+        (activation->awaited.count > 0 || owner->is_acting))
         status = owner_awaited_write(&all->state, owner->consumer_id,
-                                     &claim->awaited, diag);
-    claim->next.is_stand_in = claim->awaited.count > 0;
+                                     &activation->awaited, diag);
+    activation->next.is_acting = activation->awaited.count > 0;
     if (status == STATUS_OK)
-        status = owner_write(app->db, &claim->next, true, diag);
+        status = owner_write(app->db, &activation->next, true, diag);
     /* Two key functions must never run at the same time, and unsaved progress
      * may have passed an event of a projection's new type. */
     return status == STATUS_OK
-               ? deployment_fence(deployment, &name, rekeys || claim->must_fit,
-                                  diag)
+               ? deployment_fence(deployment, &name,
+                                  rekeys || activation->must_fit, diag)
                : status;
 }
 
-/* A stand-in records them too, because it replaces MANIFEST_DEADLINES. */
-static enum status suspend_deadlines(struct claims *all,
-                                     const struct claim *claim,
+/* An acting owner records them too, because it replaces MANIFEST_DEADLINES. */
+static enum status suspend_deadlines(struct activations *all,
+                                     const struct activation *activation,
                                      struct diag *diag)
 {
-    const struct declaration *d = claim->declaration;
+    const struct declaration *d = activation->declaration;
     const struct removed_deadlines removed = removed_deadlines_of(
         &all->manifest, d,
-        dropped_types_by_rollback(&all->release, &claim->former), &all->arena);
+        dropped_types_by_rollback(&all->release, &activation->former),
+        &all->arena);
     struct state_row entry = {.name = d->name, .key = SAGA_DECLARED_DEADLINES};
     struct buffer json = BUFFER_EMPTY;
 
@@ -273,56 +283,60 @@ static enum status suspend_deadlines(struct claims *all,
     return manifest_put(&all->state, &all->manifest, &entry, diag);
 }
 
-static enum status record_steps(struct claims *all, const struct claim *claim,
+static enum status record_steps(struct activations *all,
+                                const struct activation *activation,
                                 struct diag *diag)
 {
     const struct state_row order = step_order_entry(
-        &all->manifest, claim->declaration, &all->arena);
-    enum status status = step_suspension_apply(all, claim, diag);
+        &all->manifest, activation->declaration, &all->arena);
+    enum status status = step_suspension_apply(all, activation, diag);
 
     return status == STATUS_OK
                ? manifest_put(&all->state, &all->manifest, &order, diag)
                : status;
 }
 
-static enum status record_claim(struct claims *all, const struct claim *claim,
-                                struct diag *diag)
+static enum status record_activation(struct activations *all,
+                                     const struct activation *activation,
+                                     struct diag *diag)
 {
-    const struct declaration *d = claim->declaration;
-    const bool stays = claim->next.role == OWNER_NONE &&
-                       claim->former.release > all->release.number;
+    const struct declaration *d = activation->declaration;
+    const bool stays = activation->next.role == OWNER_NONE &&
+                       activation->former.release > all->release.number;
     enum status status = STATUS_OK;
 
-    if (claim->uneven ||
+    if (activation->uneven ||
         manifest_get(&all->manifest, d->name, MANIFEST_UNEVEN) != NULL)
         status = manifest_put(
             &all->state, &all->manifest,
             &(struct state_row){d->name, MANIFEST_UNEVEN,
-                                claim->uneven ? "true" : "false"},
+                                activation->uneven ? "true" : "false"},
             diag);
     if (status == STATUS_OK && all->whole &&
         all->release.number != all->release.deployed)
-        status = reservation_clear(&all->state, &claim->former.owner, diag);
+        status = reservation_clear(&all->state, &activation->former.owner,
+                                   diag);
     if (status == STATUS_OK)
         status = archived_reads_note(&all->state, d, diag);
-    if (status == STATUS_OK && !claim->uneven && d->nsteps > 0)
-        status = record_steps(all, claim, diag);
-    if (status == STATUS_OK && !claim->uneven && d->kind == DECLARATION_SAGA)
-        status = suspend_deadlines(all, claim, diag);
-    if (status != STATUS_OK || claim->uneven)
+    if (status == STATUS_OK && !activation->uneven && d->nsteps > 0)
+        status = record_steps(all, activation, diag);
+    if (status == STATUS_OK && !activation->uneven &&
+        d->kind == DECLARATION_SAGA)
+        status = suspend_deadlines(all, activation, diag);
+    if (status != STATUS_OK || activation->uneven)
         return status;
     return manifest_put(
         &all->state, &all->manifest,
         &(struct state_row){d->name, MANIFEST_FACTS,
                             predecessor_facts(d,
-                                              stays ? claim->former.release
+                                              stays ? activation->former.release
                                                     : all->release.number,
                                               &all->arena)},
         diag);
 }
 
 /* Whether the entries of a name are to describe these scripts. */
-static bool is_recorded(const struct claims *all, const char *name)
+static bool is_recorded(const struct activations *all, const char *name)
 {
     for (size_t i = 0; i < all->count; i++)
         if (strcmp(all->list[i].declaration->name, name) == 0)
@@ -330,7 +344,7 @@ static bool is_recorded(const struct claims *all, const char *name)
     return all->whole;
 }
 
-enum status claims_take(struct claims *all, struct diag *diag)
+enum status activations_apply(struct activations *all, struct diag *diag)
 {
     const struct manifest next = manifest_describe(all->deployment->script,
                                                    &all->arena);
@@ -340,7 +354,7 @@ enum status claims_take(struct claims *all, struct diag *diag)
         if (all->list[i].next.role != OWNER_NONE)
             status = take(all, &all->list[i], diag);
         if (status == STATUS_OK)
-            status = record_claim(all, &all->list[i], diag);
+            status = record_activation(all, &all->list[i], diag);
     }
     for (size_t i = 0; status == STATUS_OK && i < next.count; i++)
         if (is_recorded(all, next.entries[i].name))
@@ -349,8 +363,8 @@ enum status claims_take(struct claims *all, struct diag *diag)
     return status;
 }
 
-enum status claims_find_moves(struct claims *all, struct moves *moves,
-                              struct diag *diag)
+enum status activations_find_moves(struct activations *all, struct moves *moves,
+                                   struct diag *diag)
 {
     *moves = (struct moves){.app = all->deployment->app,
                             .script = all->deployment->script,
@@ -361,10 +375,10 @@ enum status claims_find_moves(struct claims *all, struct moves *moves,
     return moves_find(moves, diag);
 }
 
-enum status claims_lock_moves(struct claims *all, struct moves *m,
-                              struct diag *diag)
+enum status activations_lock_moves(struct activations *all, struct moves *m,
+                                   struct diag *diag)
 {
-    enum status status = claims_find_moves(all, m, diag);
+    enum status status = activations_find_moves(all, m, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < 2 * m->count; i++) {
         const struct party *p = i % 2 ? m->list[i / 2].to : m->list[i / 2].from;
@@ -376,20 +390,20 @@ enum status claims_lock_moves(struct claims *all, struct moves *m,
         return status;
     /* Another host may have made the same moves during the wait. */
     status = read_manifest(all, diag);
-    return status == STATUS_OK ? claims_find_moves(all, m, diag) : status;
+    return status == STATUS_OK ? activations_find_moves(all, m, diag) : status;
 }
 
-void claims_free(struct claims *all)
+void activations_free(struct activations *all)
 {
     arena_free(&all->arena);
 }
 
-enum status claim_types(const struct deployment *deployment,
-                        const struct declaration *d, struct type_scan *scan,
-                        struct diag *diag)
+enum status activation_change_types(const struct deployment *deployment,
+                                    const struct declaration *d,
+                                    struct type_scan *scan, struct diag *diag)
 {
-    struct claims all = {.deployment = deployment, .scan = scan};
-    enum status status = claims_begin(&all, d, 1, diag);
+    struct activations all = {.deployment = deployment, .scan = scan};
+    enum status status = activations_begin(&all, d, 1, diag);
 
     all.list->must_fit = true;
     /* It continues instead of being rebuilt side by side. */
@@ -400,8 +414,8 @@ enum status claim_types(const struct deployment *deployment,
                                 deployment->script != deployment->app->script,
                                 &all.release, diag);
     if (status == STATUS_OK)
-        status = claims_take(&all, diag);
+        status = activations_apply(&all, diag);
     status = db_end(deployment->app->db, status, diag);
-    claims_free(&all);
+    activations_free(&all);
     return status;
 }

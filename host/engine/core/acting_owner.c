@@ -1,4 +1,4 @@
-#include "engine/core/stand_in.h"
+#include "engine/core/acting_owner.h"
 
 #include "engine/rows/reservation.h"
 #include "sql_statements.h"
@@ -7,7 +7,7 @@
 
 static enum status stop(struct consumer *c, struct diag *diag)
 {
-    c->stand_in.stopped = c->declaration.superseded = true;
+    c->acting_owner.stopped = c->declaration.superseded = true;
     c->declaration.unchecked = true;
     return diag_set(diag, STATUS_REFUSED,
                     "%s '%s' has reached an event that only later scripts "
@@ -15,9 +15,9 @@ static enum status stop(struct consumer *c, struct diag *diag)
                     c->name.type, c->name.name);
 }
 
-enum status stand_in_wait(struct consumer *c, struct diag *diag)
+enum status acting_owner_wait(struct consumer *c, struct diag *diag)
 {
-    struct consumer_stand_in *s = &c->stand_in;
+    struct consumer_acting_owner *s = &c->acting_owner;
 
     if (!s->only_reserved)
         return stop(c, diag);
@@ -55,28 +55,28 @@ static enum status leave_to_one(struct consumer *c, struct diag *diag)
         c->name.type, c->name.name);
 }
 
-enum status stand_in_load(struct consumer *c, const struct owner *owner,
-                          struct diag *diag)
+enum status acting_owner_load(struct consumer *c, const struct owner *owner,
+                              struct diag *diag)
 {
-    struct consumer_stand_in *s = &c->stand_in;
+    struct consumer_acting_owner *s = &c->acting_owner;
     struct reservation all = {.single_owner = false};
     struct state_table state;
     enum status status;
 
-    if (s->stopped && owner->is_stand_in)
+    if (s->stopped && owner->is_acting)
         return stop(c, diag);
     arena_free(&s->arena);
-    *s = (struct consumer_stand_in){.only_reserved = !owner->is_stand_in,
-                                    .wait_logged = s->wait_logged &&
-                                                   s->count > 0};
-    if (!owner->is_stand_in && !owner->is_reserved)
+    *s = (struct consumer_acting_owner){.only_reserved = !owner->is_acting,
+                                        .wait_logged = s->wait_logged &&
+                                                       s->count > 0};
+    if (!owner->is_acting && !owner->is_reserved)
         return STATUS_OK;
     status = state_table_open(&state, c->env->db, c->env->names, diag);
     if (status == STATUS_OK)
         status = owner_awaited_read(&state, owner, &s->arena, &all.awaited,
                                     diag);
     /* A user who cannot read the types must not pass them. */
-    if (status == STATUS_OK && owner->is_stand_in && all.awaited.count == 0)
+    if (status == STATUS_OK && owner->is_acting && all.awaited.count == 0)
         return stop(c, diag);
     if (status == STATUS_OK && s->only_reserved)
         status = reservation_read(&state, owner, c->declaration.version,
@@ -92,30 +92,32 @@ enum status stand_in_load(struct consumer *c, const struct owner *owner,
                : status;
 }
 
-bool stand_in_is_outdated(const struct consumer *c)
+bool acting_owner_is_outdated(const struct consumer *c)
 {
-    return c->stand_in.check_at != 0 &&
-           clock_monotonic() >= c->stand_in.check_at;
+    return c->acting_owner.check_at != 0 &&
+           clock_monotonic() >= c->acting_owner.check_at;
 }
 
-bool stand_in_awaits(const struct consumer *c, struct text name,
-                     struct failure *failure)
+bool acting_owner_awaits(const struct consumer *c, struct text name,
+                         struct failure *failure)
 {
-    for (size_t i = 0; i < c->stand_in.count; i++)
-        if (text_equal(c->stand_in.types[i], name)) {
-            failure_set(
-                failure, false, "held",
-                "only %s scripts handle '" TEXT_FORMAT "'; deploy them again",
-                c->stand_in.only_reserved ? "older" : "later", TEXT_ARGS(name));
+    for (size_t i = 0; i < c->acting_owner.count; i++)
+        if (text_equal(c->acting_owner.types[i], name)) {
+            failure_set(failure, false, "held",
+                        "only %s scripts handle '" TEXT_FORMAT
+                        "'; deploy them again",
+                        c->acting_owner.only_reserved ? "older" : "later",
+                        TEXT_ARGS(name));
             failure->waits = true;
             return true;
         }
     return false;
 }
 
-enum status stand_in_limit(struct consumer *c, int64_t *upto, struct diag *diag)
+enum status acting_owner_limit(struct consumer *c, int64_t *upto,
+                               struct diag *diag)
 {
-    struct consumer_stand_in *s = &c->stand_in;
+    struct consumer_acting_owner *s = &c->acting_owner;
     const struct event_filter filter = {
         .types = s->types,
         .ntypes = s->count,
