@@ -1,3 +1,17 @@
+/*
+ * Each partition has two positions in memory. `stored` is its checkpoint in the
+ * database, counting a pending commit. `reached` is where reading continues.
+ *
+ * Invariant: stored <= reached, and the messages between them have no work for
+ * that partition under the current declaration. Dropping `reached` is therefore
+ * always safe, and saving it is safe only under unchanged leases.
+ *
+ * Example: a listener for OrderPlaced is at 100, and events 101 to 900 have
+ * other types. `reached` becomes 900 without a write, and a save follows in
+ * about a minute. A crash before that only repeats the read. If a deployment
+ * adds a handler for event 500 meanwhile, it also changes the leases, and the
+ * save is dropped. Storing 900 would hide event 500 from the new handler.
+ */
 #include "engine/step/checkpoint_cache.h"
 
 #include "driver/db/traits.h"

@@ -1,3 +1,19 @@
+/*
+ * Runs the deadlines that fire_schedule.c has found due.
+ *
+ * Invariant: a deadline does not fire while an undelivered message blocks its
+ * saga or its partition, in any source. It is postponed without using an
+ * attempt. A deadline that fails blocks nothing.
+ *
+ * Example: PaymentReceived of saga O-42 has failed and awaits a retry. The
+ * saga's timeout becomes due, and is postponed by 5 seconds at a time. Firing
+ * it would cancel a paid order. Once the saga is unblocked, its postponed
+ * deadlines get their due times back, so they fire in the original order.
+ *
+ * After a crash, a due deadline is "suspect": its handler may have killed the
+ * process. One transaction counts the attempt, and the next fires that deadline
+ * alone. A deadline that always crashes thus ends as a dead letter.
+ */
 #include "engine/step/fire.h"
 
 #include "base/sizes.h"

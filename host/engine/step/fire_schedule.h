@@ -1,15 +1,10 @@
 /*
  * Fire schedule -- decides when a saga polls for due deadlines and fires them.
+ * A stored reply precedes its timeout. A turn is one round of catching up and
+ * then firing; see fire_schedule.c.
  *
- * The next due time is kept in memory. It comes from the last poll and from the
- * deadlines that this process has set. New leases cause a poll, and the host
- * reports an operator's changes with fire_set_next.
- *
- * A deadline fires only after its saga has reached, in each source, an end that
- * was read at or after the due time. So a stored reply precedes its timeout.
- * For example, the end is 90 at 12:00:01. A *turn* then applies the messages up
- * to 90, and fires the deadlines up to 12:00:01. Later messages do not delay
- * them, and later deadlines wait for the next turn.
+ * The next due time is cached, so the host must report an operator's changes
+ * with fire_set_next.
  */
 #ifndef HOST_ENGINE_STEP_FIRE_SCHEDULE_H
 #define HOST_ENGINE_STEP_FIRE_SCHEDULE_H

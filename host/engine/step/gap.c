@@ -1,3 +1,17 @@
+/*
+ * Compares a consumer's progress with its topic's start, which is the position
+ * up to which messages were deleted.
+ *
+ * Invariant: a consumer never passes deleted, unread messages silently. It
+ * halts or is marked as incomplete. The cached positions only suggest a gap;
+ * the decision is made with all checkpoints of the source locked.
+ *
+ * Example: a projection is paused at 300, and retention deletes up to 500. The
+ * next page would begin at 501 and look normal, but the totals would be wrong.
+ * The projection halts with MISSING_HISTORY instead. If the locked checkpoints
+ * differ from the cache, another process has acted first, and this one only
+ * reloads. Archived streams that a replay needs count as a gap too.
+ */
 #include "engine/step/gap.h"
 
 #include "engine/batch/pending_commit.h"

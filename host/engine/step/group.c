@@ -1,3 +1,21 @@
+/*
+ * Queues conditional checkpoint updates, runs each member's handlers, and
+ * commits. That saves the round trip in which the locked path
+ * (engine/batch/transaction.h) reads the checkpoints.
+ *
+ * Invariant: the members' writes commit only if every checkpoint that moves
+ * still had its cached position, lease generation and epoch. Listeners and
+ * sagas can have outside effects, so their handlers wait for that check.
+ *
+ * Example: `balances` and `totals` are cached at 100, and apply events 101 to
+ * 103. Another host has taken over `totals` and applied them already. The
+ * update "from 100 to 103" misses its rows, so both members roll back without
+ * using an attempt. An unconditional update would count the events twice.
+ *
+ * A pipelined group fills its transaction while the previous commit is pending.
+ * If that commit fails, the group rolls back too, because its page may start
+ * after messages that were never applied.
+ */
 #include "engine/step/group.h"
 
 #include "base/memory.h"

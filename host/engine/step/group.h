@@ -1,12 +1,9 @@
 /*
  * Group -- a transaction that applies the pages of one or more consumers of a
- * topic without reading their checkpoints first. It moves the checkpoints from
- * their cached positions, and fails unless the cache was right
- * (engine/rows/checkpoint_moves.h).
+ * topic without reading their checkpoints first.
  *
- * The members' handlers run in turn, each under its own name in the attempt
- * slot. A handler's failure is recorded for its member as usual. Any other
- * failure has no owner: all members are restored without using an attempt, and
+ * A handler's failure or crash is recorded for its member as usual. After any
+ * other failure, all members are restored without using an attempt, and must
  * repeat their pages on the locked path.
  */
 #ifndef HOST_ENGINE_STEP_GROUP_H

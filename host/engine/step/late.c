@@ -1,3 +1,18 @@
+/*
+ * A hole is a range of positions that had no rows when a consumer passed it.
+ * The owner of partition 0 searches the stored holes periodically.
+ *
+ * Invariant: a hole commits with the checkpoints that pass it. A position
+ * leaves the hole in the transaction that writes its row's dead letters, so a
+ * late row is recorded once. Holes expire by HOLE_KEEP_US and HOLES_MAX, after
+ * one last search; a row that appears after that is not noticed.
+ *
+ * Example: a page has rows 10 and 14, so the hole 11-13 is stored. A slow
+ * writer then commits row 12, which no later page will read. The search finds
+ * it, and one transaction writes a dead letter and replaces the hole with 11-11
+ * and 13-13. Row 14 is already applied, so an operator decides whether to apply
+ * row 12 out of order.
+ */
 #include "engine/step/late.h"
 
 #include "base/sizes.h"

@@ -1,7 +1,6 @@
 /*
- * Late rows -- rows of a source that commit after a consumer has passed their
- * position. The consumer stores the holes that it passes, searches them again
- * from time to time, and records each row that it finds as a dead letter.
+ * Late rows -- finds the rows of a source that commit after a consumer has
+ * passed their position, and records them as dead letters.
  */
 #ifndef HOST_ENGINE_STEP_LATE_H
 #define HOST_ENGINE_STEP_LATE_H

@@ -1,3 +1,20 @@
+/*
+ * A rollback to older scripts can remove a handler while the checkpoints keep
+ * moving. When the handler returns, the owner of partition 0 reads that range
+ * again, and writes dead letters for all partitions.
+ *
+ * Invariant: each batch of dead letters commits together with the shortened
+ * range, so none is lost or written twice.
+ *
+ * Example: the handler of Refunded was removed with a partition at 10, and
+ * returned at 30. Of its Refunded events 8, 12, 28 and 33, only 12 and 28 get
+ * dead letters; retrying 8 or 33 would refund twice. After a crash between the
+ * batches of 12 and 28, the stored range no longer includes 12.
+ *
+ * If the key function has changed, an event's former partition may be unknown.
+ * An event that only some partitions missed then gets a dead letter that asks
+ * the operator to check for its effect first.
+ */
 #include "engine/step/missed.h"
 
 #include "base/hash.h"
@@ -12,7 +29,7 @@
 
 #define CLASS "rollback"
 
-/* After this many unfinished attempts, an event gets letters without a key. */
+/* After this many unfinished attempts, an event gets keyless dead letters. */
 #define KEY_ATTEMPTS 2
 
 struct letters {
@@ -135,7 +152,7 @@ static enum status add_message(struct letters *l, struct message *m,
                : diag_set(diag, status, "%s", failure.reason);
 }
 
-/* Queues the page's letters, and removes their positions from the range. */
+/* Queues the page's dead letters, and shortens the range. */
 static enum status write_page(struct letters *l, struct diag *diag)
 {
     struct consumer *c = l->consumer;

@@ -1,9 +1,6 @@
 /*
  * Missed -- turns the events that a consumer missed during a rollback into
  * plain dead letters (engine/rows/missed_range.h).
- *
- * The holder of partition 0 writes them for all partitions. Each batch commits
- * together with the shortened range, so no letter is lost or written twice.
  */
 #ifndef HOST_ENGINE_STEP_MISSED_H
 #define HOST_ENGINE_STEP_MISSED_H

@@ -1,3 +1,17 @@
+/*
+ * Partitions without a message in the page advance only in memory. Their stored
+ * checkpoints lag until a later page or a save writes them.
+ *
+ * Invariant: a checkpoint lags only behind messages of other partitions, so
+ * reading those messages again applies nothing twice. If any message's
+ * partition is unknown, the page keeps all partitions.
+ *
+ * Example: 8 partitions are at 100, and event 101 belongs to partition 3. The
+ * transaction writes one checkpoint instead of 8. After a crash, the other
+ * seven continue from 100, and ignore 101. A key function that now sent 101 to
+ * partition 5 would apply it twice, so with a key function, checkpoints lag
+ * only briefly and only if its keys are stable.
+ */
 #include "engine/step/narrow.h"
 
 #include "base/hash.h"

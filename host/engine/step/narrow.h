@@ -1,15 +1,15 @@
 /*
  * Narrow -- while messages keep arriving, a page locks and writes only the
- * checkpoints of the partitions that its messages go to. The other partitions
- * advance in memory, until a later page or a save writes them all.
+ * checkpoints of the partitions that its messages go to.
  */
 #ifndef HOST_ENGINE_STEP_NARROW_H
 #define HOST_ENGINE_STEP_NARROW_H
 
 #include "engine/core/poll.h"
 
-/** With a key function, no checkpoint lags for this long after a fence. A
- * deployment can thereby bring them to one position. */
+/** With a key function, no checkpoint lags for this long after the checkpoints
+ * are loaded, as they are after FENCED. A deployment can thereby bring them to
+ * one position. */
 #define NARROW_FENCED_US (3 * CLOCK_SECOND)
 
 /** Removes the partitions for which the consumer's page has no message, if they

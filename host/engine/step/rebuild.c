@@ -1,3 +1,22 @@
+/*
+ * Starts a rebuild. The replay then runs as ordinary pages, up to the
+ * checkpoints' `replay_through`, and rebuild_finish.c ends it. The epoch
+ * numbers the rebuilds, and each read model has the epoch that wrote it.
+ *
+ * Invariant: one transaction, with all checkpoints locked, raises the epoch
+ * above that of every read model, resets the checkpoints and deletes the
+ * undelivered and skipped messages. The replay treats read models of older
+ * epochs as absent, and a batch of an older epoch cannot commit.
+ *
+ * Example: `balances` is at position 900 in epoch 1, and A-7 has a balance of
+ * 50. The reset stores epoch 2 and replay_through 900. A-7's row stays in the
+ * table, but its first replayed event starts from the initial state. Starting
+ * from the row would end at a balance of 100.
+ *
+ * Where DDL commits implicitly, a table change cannot share that transaction.
+ * The consumer is halted first, so a crash cannot leave it running on a
+ * half-changed table.
+ */
 #include "engine/step/rebuild.h"
 
 #include "base/sizes.h"

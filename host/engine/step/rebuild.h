@@ -1,11 +1,6 @@
 /*
- * Rebuild -- replays a projection's history in place.
- *
- * One transaction raises the epoch, resets the checkpoints and deletes the
- * undelivered and skipped messages. The consumer then runs as usual, with
- * `replay_through` set in its checkpoints. Read models of older epochs count as
- * absent, and those that the replay did not recreate are deleted at its end.
- * Each step is a transaction, so a rebuild continues after a crash.
+ * Rebuild -- replays a projection's history in place. Each step is a
+ * transaction, so a rebuild continues after a crash.
  */
 #ifndef HOST_ENGINE_STEP_REBUILD_H
 #define HOST_ENGINE_STEP_REBUILD_H

@@ -1,3 +1,17 @@
+/*
+ * Deletes the read models of older epochs in batches, and clears
+ * `replay_through` when none is left. A restart continues the deletion.
+ *
+ * Invariant: nothing is deleted until the stored checkpoints of all sources and
+ * partitions have reached the end of this replay. Each batch checks that with
+ * all checkpoints locked.
+ *
+ * Example: a replay in epoch 2 ends at 900. One worker is there, and waits for
+ * another at 640. Deleting now would remove A-7, whose first event is at 700,
+ * although the replay will recreate it. Once both are at 900, a read model that
+ * is still in epoch 1 is obsolete. A replay that lacked history keeps such read
+ * models, because they may be the only copy; see `sweep`.
+ */
 #include "engine/step/rebuild_finish.h"
 
 #include "base/sizes.h"

@@ -1,3 +1,20 @@
+/*
+ * The checkpoint passes a failed message, and an undelivered row keeps a copy.
+ * Later messages of its key wait in rows too. A retry turns the due rows into
+ * units: one handler call per message and key.
+ *
+ * Invariant: a row is deleted in the transaction that applies its message, and
+ * no row is applied while an earlier row blocks its key.
+ *
+ * Example: account A-7 has a failed row at position 41, and waiting rows at 45
+ * and 52. Now 41 succeeds and 45 fails. One commit deletes row 41, gives 45 a
+ * retry time, and leaves 52 unchanged. Applying 52 would reorder A-7's events.
+ *
+ * A message whose key function failed has a keyless (`unresolved`) row in each
+ * partition. Its retry calls that function again, and takes the keys of the
+ * row's partition. If A-7 then succeeds and B-2 fails, a row for B-2 replaces
+ * the keyless row, which would otherwise apply A-7 twice.
+ */
 #include "engine/step/retry.h"
 
 #include "base/hash.h"
@@ -177,7 +194,7 @@ static bool is_behind(const struct consumer *c, struct text key)
     return false;
 }
 
-/* Fails a row that is damaged, awaits later scripts or has no attempts left,
+/* Fails a row that is damaged, awaits newer scripts or has no attempts left,
  * without calling a handler. */
 static enum key_hold row_is_not_tried(struct consumer *c, struct retry *attempt)
 {
@@ -206,9 +223,9 @@ static bool fails_as_before(struct batch *batch, size_t i)
     return true;
 }
 
-/* Reads a flawed message from its source again, because the row or the source's
- * declaration may have been corrected. A message that the consumer does not
- * handle counts as applied. */
+/* Reads a malformed message from its source again, because the row or the
+ * source's declaration may have been corrected. A message that the consumer
+ * does not handle counts as applied. */
 static enum status read_again(struct consumer *c, struct undelivered_row *row,
                               struct diag *diag)
 {

@@ -1,3 +1,17 @@
+/*
+ * Sharing saves commits for consumers that have caught up. Projections commit
+ * first, so listeners and sagas read only committed read models.
+ *
+ * Invariant: a consumer joins only if at most one page takes all its leased
+ * partitions to the high-water mark. A failed group uses no attempts, and each
+ * member repeats the work in a transaction of its own.
+ *
+ * Example: event 101 arrives on PostgreSQL. Three projections and two listeners
+ * are at 100, and apply it in two commits instead of five. If an application
+ * has locked a row of one projection, that group fails rather than wait. Its
+ * members run alone for 50 ms at first, and up to 10 s if that recurs, so the
+ * lock delays only one of them. A slow member is excluded in the same way.
+ */
 #include "engine/step/shared.h"
 
 #include "base/memory.h"
@@ -212,7 +226,7 @@ static struct meter_account *account_of(const struct group_member *m)
     return m->applies ? m->consumer->counters.account : NULL;
 }
 
-/* The members' statements travel together, so their time is divided equally. */
+/* The members' statements are sent together, so they share the time equally. */
 static enum status run_metered(struct group *g, struct diag *diag)
 {
     struct meter *meter = g->members->consumer->env->meter;

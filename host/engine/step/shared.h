@@ -1,11 +1,7 @@
 /*
  * Shared transaction -- chooses the consumers that apply the newest messages of
- * one topic as a group (engine/step/group.h). They then share one commit and
- * two checkpoint statements. Projections form one group, and listeners and
- * sagas a second one.
- *
- * While messages keep arriving, a member writes only the checkpoints of the
- * partitions that had a message. Its other partitions advance in memory.
+ * one topic as a group (engine/step/group.h). A member may leave the
+ * checkpoints of idle partitions unwritten (engine/step/narrow.h).
  */
 #ifndef HOST_ENGINE_STEP_SHARED_H
 #define HOST_ENGINE_STEP_SHARED_H

@@ -1,3 +1,16 @@
+/*
+ * Registration can race with a rename or an unsubscribe on another host, so the
+ * stored former names are checked in the registering transaction.
+ *
+ * Invariant: a renamed consumer is never registered under both its names. The
+ * second name would get new checkpoints, and apply the history again.
+ *
+ * Example: a host loads scripts with the projection `totals`. Another host then
+ * renames it to `sales`, at position 900. The first host finds no row for
+ * `totals`, but finds its successor, and refuses to start it. Otherwise it
+ * would add events 1 to 900 to the same tables again. If neither name exists
+ * yet, the schema lock orders the two registrations, and the second is refused.
+ */
 #include "engine/step/start.h"
 
 #include "engine/core/declared.h"
@@ -212,8 +225,9 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
     return status;
 }
 
-/* First registrations of projections take turns. Otherwise a former and a new
- * name could miss each other in `subscribe`, and both fill the same tables. */
+/* First registrations of projections are serialized. Otherwise a former and a
+ * new name could miss each other in `subscribe`, and both fill the same tables.
+ */
 static enum status begin_start(const struct consumer *c, struct diag *diag)
 {
     struct db *db = c->env->db;

@@ -1,3 +1,16 @@
+/*
+ * A step checks the declaration, and then does the first of these that has
+ * work: retries, deadlines, the end of a rebuild, a gap, the next page.
+ *
+ * Invariant: a step does one kind of work. Retries and deadlines that have
+ * worked give up their next chance (`yields`), so a backlog of either does not
+ * starve the pages. Retries keep their priority only while a partition is
+ * blocked, or during a drain (engine/batch/drain.h).
+ *
+ * Example: 5,000 deadlines are due while new orders arrive. One step fires a
+ * batch of deadlines, the next applies a page of orders, and so on. With fixed
+ * priorities, each new order would wait for all 5,000.
+ */
 #include "engine/step/step.h"
 
 #include "engine/batch/alias.h"
@@ -258,7 +271,7 @@ enum status step_consumer(struct consumer *c,
         status = step(c, mark, worked, diag);
     else
         applier_drop_cache(&c->applier);
-    /* A wait outside a batch, such as that of a save, needs a rest too. */
+    /* A wait outside a batch, such as that of a save, needs a pause too. */
     if (brief && status == STATUS_CONFLICT && db_is_lock_timeout(diag) &&
         blocked_left(c) == 0)
         (void)blocked_note(c, clock_monotonic() - began, diag);

@@ -1,3 +1,17 @@
+/*
+ * Decides a command: looks for a stored result, loads the state, calls the
+ * command's function and checks its events. aggregate_write.c stores them.
+ *
+ * Invariant: each new event of the command's own stream expects the sequence
+ * number before it, starting from the loaded state, and has passed `apply`
+ * once. Events for other streams get neither check. A decision relies on locks
+ * instead of sequence numbers; see aggregate_tags.c.
+ *
+ * Example: account A-7 has a balance of 100 at sequence number 4. Two commands
+ * load it, and each withdraws 80. Both events expect 4, so only one becomes
+ * event 5. The other command gets CONFLICT, is repeated by its caller, and sees
+ * a balance of 20. Without the expectation, the balance would be -60.
+ */
 #include "model/aggregate/aggregate_parts.h"
 
 #include "base/json.h"

@@ -1,6 +1,16 @@
-/* Runs one command. A command that keeps beginning new streams is first tried
- * on an empty stream, which saves the read. The append verifies that assumption
- * before the caller sees a result. */
+/*
+ * Runs one command. A command that keeps beginning new streams is first tried
+ * on an empty stream, which saves the read.
+ *
+ * Invariant: the outcome of that trial counts only if its append proves that
+ * the stream was empty. A rejection, a script error or a result without events
+ * proves nothing, so the command runs again on the stored stream.
+ *
+ * Example: `open` has created four accounts in a row, so `open` for A-7 is
+ * tried without a read. But A-7 exists, and the append, which expects no
+ * stream, is refused. The count returns to 0, A-7 is loaded, and the command
+ * rejects with "already open". The caller sees only that rejection.
+ */
 #include "model/aggregate/aggregate_parts.h"
 
 #define CREATIONS_TRUSTED 4
@@ -48,7 +58,7 @@ static enum status try_empty(struct aggregates *a, struct db *db,
     status = aggregate_decide(a, db, &command, outcome, &unverified, &d, diag);
     *done = status == STATUS_OK && creates(d);
     if (!*done)
-        return STATUS_OK; /* a database error is sticky */
+        return STATUS_OK; /* the next statement repeats a database error */
     d->assumed = true;
     status = aggregate_write(&d, 1, diag);
     *done = outcome->nevents > 0 ||

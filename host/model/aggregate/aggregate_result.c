@@ -1,3 +1,16 @@
+/*
+ * Stores the outcomes of commands that have an id, and returns them to retries.
+ *
+ * Invariant: an outcome commits with its events, under the command id as a
+ * unique key. While that row is kept, the id cannot take effect again. It is
+ * refused for another command or stream, and with `strict` for other arguments.
+ *
+ * Example: `withdraw` appends event 5 to A-7, but the reply is lost. The client
+ * sends the same id again. The row refers to event 5, which is read back and
+ * returned as `repeated`, so the money is withdrawn once. If both requests run
+ * at once, one conflicts, and finds the row when it is repeated. Rejections are
+ * stored too, so a retry stays rejected even after a deposit.
+ */
 #include "model/aggregate/aggregate_parts.h"
 
 #include "base/json.h"
@@ -16,8 +29,8 @@
     "be sent again; otherwise use a new id"
 
 /* A result is kept as {"rejected":{"reason":...,"details":...}} or
- * {"version":n,"events":{"0":[...]}} with the streams of the events, each as
- * {"aggregate_type","aggregate_id","sequence","count"} */
+ * {"version":n,"events":{"0":{...}}}, with each event as
+ * {"aggregate_type","aggregate_id","sequence"}. */
 
 static void write_rejected(struct buffer *out,
                            const struct aggregate_outcome *outcome)
@@ -230,7 +243,8 @@ static enum status take_accepted(struct dispatch *d, struct json_value document,
     return STATUS_OK;
 }
 
-/* The first run of the command may have reached the twin of its id. */
+/* The first run of the command may have used the id in the other letter case.
+ */
 static bool is_target(const struct dispatch *d, struct text id)
 {
     char twin[UUID_TEXT_LEN + 1];

@@ -1,3 +1,18 @@
+/*
+ * Loads the state of a decision: a command that selects events of any stream by
+ * their tags, and so has no sequence number to expect.
+ *
+ * Invariant: a decision sees every earlier event that matches its query. Other
+ * transactions cannot add one, because the tags are locked from before the read
+ * until the commit. Decisions that were preloaded together share their locks,
+ * so `new_tags` lists the tags of their new events.
+ *
+ * Example: course C-1 has one seat left, and enrolments for Ann and Bob are
+ * preloaded together. Ann's returns an event with the tag course = C-1. Bob's
+ * selection was read before that, and still shows a free seat.
+ * aggregates_invalidate finds the tag in his query, so his decision waits for
+ * the next preload, and is rejected. One for course C-2 need not wait.
+ */
 #include "model/aggregate/aggregate_parts.h"
 
 #include "base/json.h"

@@ -1,4 +1,17 @@
-/* Writes the events, snapshots and results of decided commands. */
+/*
+ * Writes the events, snapshots and results of decided commands, in that order.
+ *
+ * Invariant: all three are written in the caller's transaction, and only a lost
+ * race turns a refused write into CONFLICT, which asks for a repetition.
+ *
+ * Example: a command has loaded A-7 at sequence number 4, and its append is
+ * refused. If A-7 now has event 5, another writer was faster: CONFLICT. If A-7
+ * is unchanged, the cause is another one, such as an event for a closed stream.
+ * The status stays REFUSED, because each repetition would fail in the same way.
+ *
+ * That second read is made only for a single command that is not `assumed`. In
+ * the other cases, the caller interprets REFUSED.
+ */
 #include "model/aggregate/aggregate_parts.h"
 
 #include "base/refusal.h"

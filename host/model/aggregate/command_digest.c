@@ -1,3 +1,16 @@
+/*
+ * Hashes the values of a command's arguments, rather than their JSON text.
+ *
+ * Invariant: spelling does not affect the digest, but structure does. Members
+ * are sorted, the last duplicate counts, and null in a declared optional field
+ * is left out. Numbers and declared times, decimals and UUIDs are normalized.
+ * Each value starts with its kind, and each object or list has an end marker.
+ *
+ * Example: `price` is a declared decimal. A client sends {"price":"1.5","n":2},
+ * and retries with {"n":2.0,"price":"01.50"}. The digests are equal; a hash of
+ * the text would refuse this retry. Integers from 2^53 keep their digits, since
+ * a double cannot tell 9007199254740993 from 9007199254740992.
+ */
 #include "model/aggregate/command_digest.h"
 
 #include "base/json.h"

@@ -1,13 +1,31 @@
+/*
+ * Repeating a transaction after a conflict shows which streams have grown. A
+ * "turn" is a lock that excludes other consumers' dispatching transactions.
+ *
+ * Invariant: a stream's heat only rises, until it expires after CONTENTION_US.
+ * Heat selects locks and buffering, but the append still checks the stream, so
+ * a missing or wrong note costs only time.
+ *
+ * Example: on PostgreSQL, a batch reads stock S-1 at sequence number 7, and
+ * conflicts. Its repetition takes a turn and finds 8, so S-1 is SHARED: turns
+ * continue while it is used. That batch conflicts too, and the third finds 9.
+ * The writer evidently takes no turns, so S-1 is HOT: in each transaction, its
+ * commands bypass the buffer until one has appended, which locks the stream.
+ * Otherwise a busy HTTP client could defeat every batch. Other streams stay
+ * CALM.
+ *
+ * EXCLUDED marks a stream that is too long to buffer.
+ */
 #include "model/aggregate/contention.h"
 
 #include "base/memory.h"
 
-/* A stream that finds no free place gets no note. */
+/* A stream that finds no free slot in the hash table is not tracked. */
 #define NOTES  2048
 #define PROBES 8
 
-/* The transactions that take turns after a conflict. They multiply if conflicts
- * recur, because a deadlock does not show all the shared streams. */
+/* How many transactions take turns after a conflict. The number grows if
+ * conflicts recur, because a deadlock does not show all the shared streams. */
 #define TURNS_MIN    4
 #define TURNS_GROWTH 16
 #define TURNS_MAX    65536
@@ -18,7 +36,7 @@ enum heat { CALM, SHARED, HOT, EXCLUDED };
 
 struct contention_note {
     uint64_t stream;
-    int64_t transaction, end; /* of its last use, and at the first use there */
+    int64_t transaction, end; /* the last one to use it; the end it first saw */
     int64_t until;            /* when it is calm again */
     enum heat heat;
     bool held; /* that transaction has appended to it */

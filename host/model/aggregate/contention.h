@@ -1,11 +1,7 @@
 /*
- * Contention -- what a consumer has learned from conflicts about the streams of
- * its commands. It affects only locks and speed, never a result.
- *
- * The repetition of a lost transaction shows which streams have moved. While
- * the consumer uses such a stream, it takes turns with others that dispatch. A
- * stream that moves even then has an outside writer, so the first command of
- * each transaction is appended at once, which locks the stream.
+ * Contention -- decides from a consumer's recent conflicts whether its
+ * transactions take an exclusive lock, and which commands may be buffered. It
+ * affects only speed, never a result.
  */
 #ifndef HOST_MODEL_AGGREGATE_CONTENTION_H
 #define HOST_MODEL_AGGREGATE_CONTENTION_H

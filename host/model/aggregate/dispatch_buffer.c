@@ -1,3 +1,20 @@
+/*
+ * Keeps streams in memory, decides commands on them, and appends later.
+ *
+ * Invariant: a command sees its stream as it was read, followed by the events
+ * of the earlier buffered commands. It is buffered only if nothing but another
+ * writer can make its append fail, because its handler will have returned by
+ * then. Any other command is left to aggregate_dispatch.
+ *
+ * Example: A-7 is read at sequence number 4 with a balance of 100. Withdrawing
+ * 80 adds event 5 in memory, so a second withdrawal of 80 is rejected. The
+ * append expects 4. If another writer has added an event, the whole transaction
+ * conflicts and is repeated.
+ *
+ * A stream that was read ahead and gave only rejections has no append to check
+ * it, so `verify` reads its end again. Otherwise a withdrawal could be rejected
+ * although a deposit had committed before it was dispatched.
+ */
 #include "model/aggregate/dispatch_buffer.h"
 
 #include "base/hash.h"
@@ -7,8 +24,9 @@
 #include "sql_statements.h"
 #include "store/topic/events/append.h"
 
-/* A cautious transaction buffers few commands, which leaves outside writers
- * little time between the read and the append. */
+/* After a conflict despite the exclusive lock, a transaction buffers few
+ * commands, which leaves outside writers little time between the read and the
+ * append. */
 #define CAUTIOUS_COMMANDS 8
 
 struct buffered_stream {
@@ -73,7 +91,7 @@ enum status dispatch_buffer_lock(struct dispatch_buffer *b,
     if (b->lockless ||
         (db_abilities(db) & (turn ? DB_CAN_MANY_HOSTS : DB_CAN_SEQUENCE)) == 0)
         return STATUS_OK;
-    /* The gate always comes first, so that an erasure causes no deadlock. */
+    /* The erasure lock always comes first, which prevents a deadlock. */
     status = aggregates_hold_erasures(a, db, diag);
     if (status != STATUS_OK)
         return status;
@@ -416,7 +434,8 @@ static struct buffered_stream *find_current(const struct dispatch_buffer *b,
                : NULL;
 }
 
-/* Only aggregate_dispatch deals with twins. */
+/* Only aggregate_dispatch handles a UUID that has a stream in the other letter
+ * case. */
 static bool lacks_twin(const struct dispatch_buffer *b,
                        const struct aggregates *a, const struct declaration *d,
                        struct text id)

@@ -1,3 +1,16 @@
+/*
+ * Tracks what buffered events may have done to streams that other commands use.
+ *
+ * Invariant: until the buffer is cleared, a stream's state only rises: UNKNOWN,
+ * OPEN, WRITTEN, CLOSED. A state that is too high only makes a command bypass
+ * the buffer, so undoing a command need not lower it.
+ *
+ * Example: a command of order O-42 returns an event for ledger L-1. A query
+ * finds L-1 open, the event is buffered, and L-1 becomes WRITTEN. More such
+ * events may follow. But a command of L-1 itself now bypasses the buffer, whose
+ * copy of L-1 lacks the event. A later query that finds L-1 open must not lower
+ * the state, or that command would decide on the outdated copy.
+ */
 #include "model/aggregate/second_streams.h"
 
 #include "model/aggregate/aggregate_parts.h"

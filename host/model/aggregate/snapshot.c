@@ -1,3 +1,15 @@
+/*
+ * Stores snapshots, each with a hash of the code that computed it in its id.
+ *
+ * Invariant: a write replaces the aggregate's snapshots of its own and earlier
+ * versions, never those of later ones. A read sets `other_code` if the stored
+ * hash differs from that of the running code. An id without a hash is trusted.
+ *
+ * Example: A-7 has a snapshot with a balance of 100. A deployment corrects
+ * `apply` to subtract fees, but leaves snapshot.version at 1. The hash differs,
+ * so aggregate_load.c applies all events again, and gets 97. With the version
+ * alone, commands would keep deciding on the wrong balance.
+ */
 #include "model/aggregate/snapshot.h"
 
 #include "base/hash.h"
