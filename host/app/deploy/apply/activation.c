@@ -1,3 +1,23 @@
+/*
+ * The owner is the version of a declaration that may run a consumer.
+ * activations_begin() locks the checkpoints, and then reads the owners again.
+ * activations_apply() adapts the progress to new keys and types, writes the
+ * owner and the manifest, and fences the leases: it raises their generation,
+ * which every batch checks.
+ *
+ * Invariant: all of this commits together, so no other host commits a batch of
+ * the former version afterwards. The deploying host's workers may finish their
+ * batches, unless the key or a projection's types change.
+ *
+ * Example: release 2 adds Refunded to `mail`, which is at 100. A host of
+ * release 1 then reads up to 120, and ignores a Refunded at 110. Its batch
+ * meets the fence and rolls back. Otherwise checkpoint 120 would lose the
+ * refund.
+ *
+ * The former scripts may continue in two cases: the declaration cannot run yet
+ * (choose_version), or a dependency of its key has changed while the partitions
+ * are at different positions (`uneven`).
+ */
 #include "app/deploy/apply/activation.h"
 
 #include "app/archived_reads.h"

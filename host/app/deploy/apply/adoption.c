@@ -1,3 +1,19 @@
+/*
+ * Scripts of a later release than the owner adopt a consumer at once. Others
+ * wait until no instance has run it for two heartbeats. Both need the same
+ * sources, key text and tables, and no handler may move between consumers.
+ * fits() is tested without a lock, and again under the checkpoint locks.
+ *
+ * Invariant: older scripts that adopt a consumer pass no event that only the
+ * absent owner handles. They become its acting owner, which stores those types
+ * as "awaited", and stops before the first such event.
+ *
+ * Example: release 1 of `mail` handles Paid, and release 2 adds Refunded. The
+ * only host of release 2 stops at position 100. A host of release 1 adopts
+ * `mail`, applies the payments from 101 to 120, and stops before a refund at
+ * 121, which release 2 applies when it returns. Without adoption, the payments
+ * would wait too. Without the awaited type, the refund would be lost.
+ */
 #include "app/deploy/apply/adoption.h"
 
 #include "app/deploy/apply/activation.h"

@@ -1,8 +1,6 @@
 /*
- * Adoption -- lets a running host take over a consumer that other scripts own,
- * if that is safe without an operator. Later scripts do so at once. Others wait
- * until no instance has run it for two heartbeats, and need the same key and
- * tables.
+ * Adoption -- lets a running host activate its declaration of a consumer that
+ * other scripts own, if that is safe without an operator.
  */
 #ifndef HOST_APP_DEPLOY_APPLY_ADOPTION_H
 #define HOST_APP_DEPLOY_APPLY_ADOPTION_H

@@ -1,3 +1,20 @@
+/*
+ * A worker passes irrelevant events in memory, and saves that progress late. A
+ * stored checkpoint can therefore lie before events that new types or keys
+ * would make relevant.
+ *
+ * Invariant: a checkpoint only advances, and never past an event that the
+ * former declaration has yet to apply in that partition.
+ *
+ * Example: `mail` handles Paid. Its host has read up to the high-water mark,
+ * 100, but has saved only 40. New scripts add Refunded. The checkpoint advances
+ * to 100, or to 89 if a Paid at 90 is unapplied. Otherwise the time of the last
+ * save would decide whether an old refund at 60 sends a mail.
+ *
+ * For a new key, app/deploy/facts/key_change.c checks that the lagging
+ * partitions have nothing to apply. They then advance to the highest
+ * checkpoint.
+ */
 #include "app/deploy/apply/align.h"
 
 #include "app/declared_consumer.h"

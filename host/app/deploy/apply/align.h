@@ -10,8 +10,7 @@
 #include "engine/rows/registry.h"
 
 /** If types were added, advances each locked checkpoint over the positions
- * that hold nothing for the predecessor. A running host has
- * passed them, but saves that progress late. */
+ * that hold nothing for the predecessor. */
 enum status align_for_types(const struct type_change *change,
                             struct diag *diag) MUST_CHECK;
 

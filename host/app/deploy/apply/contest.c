@@ -1,3 +1,21 @@
+/*
+ * A killed host keeps its leases until they expire, so a lease does not prove
+ * that the later deployment is alive. judge() remembers the latest heartbeat of
+ * its hosts, and the caller repeats the call while the verdict is CONTEST_WAIT.
+ *
+ * Invariant: without `force`, scripts take superseded consumers back only if no
+ * instance runs them, or if no new heartbeat arrives for runners_silence().
+ *
+ * Example: a host of release 1 restarts while release 2 owns `mail`, whose last
+ * heartbeat was at 12:00:00. If another arrives at 12:00:02, the verdict is
+ * CONTEST_LEAVE, because deploying would undo a rolling upgrade. If none
+ * arrives during 6 seconds (with the default lease.heartbeat), it is
+ * CONTEST_TAKE.
+ *
+ * Work without leases, such as a schedule, has no heartbeats. The hosts'
+ * records (app/deploy/facts/script_record.h) show whether its scripts still
+ * run.
+ */
 #include "app/deploy/apply/contest.h"
 
 #include "app/deploy/apply/activation.h"
@@ -90,8 +108,6 @@ static void write_note(const struct contest_superseded *superseded,
     buffer_free(&note);
 }
 
-/* A killed host keeps its lease for a while, so only a heartbeat proves that a
- * host is alive. */
 static enum contest_verdict judge(const struct application *app,
                                   const struct runners *runners,
                                   struct contest *contest)

@@ -1,3 +1,18 @@
+/*
+ * Consumers have kept running since the plan, so each handover is judged again
+ * under the checkpoint locks. This file then records the types that leave
+ * (app/deploy/facts/left_type.h), moves the checkpoints of the consumers that
+ * take them, and fences both sides. Copied undelivered messages are deleted
+ * last.
+ *
+ * Invariant: every handover is judged and recorded before any of them moves a
+ * checkpoint, and all commit together.
+ *
+ * Example: `billing`, at 70, gives Paid to `mail`. It also takes Refunded from
+ * `audit`, which has not applied the refund at 60, so `billing` goes back to
+ * 59. If that were written first, the Paid at 65 would look unapplied, and
+ * `mail` would repeat it.
+ */
 #include "app/deploy/apply/handover_apply.h"
 
 #include "app/deploy/apply/transfer.h"
@@ -5,7 +20,7 @@
 #include "app/deploy/plan/handover_finding.h"
 #include "sql_statements.h"
 
-/* All partitions go to the lowest target first, which may lie behind them. */
+/* All partitions go to the lowest target first, which may move them back. */
 static enum status seek(const struct deployment *deployment,
                         const struct taker *t, size_t index, struct diag *diag)
 {

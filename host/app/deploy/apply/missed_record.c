@@ -1,3 +1,21 @@
+/*
+ * After a rollback, a consumer passes the events that only the newer scripts
+ * handle. This file stores its checkpoints when the handler leaves and when it
+ * returns: the two edges of a range. It reads no events. The consumer later
+ * turns the events in the range into dead letters.
+ *
+ * Invariant: each edge is a copy of the locked checkpoints, and the same
+ * transaction fences every worker, which discards its unsaved progress.
+ *
+ * Example: a rollback removes Refunded from `mail` at 10. When the handler
+ * returns, a worker has passed 30 but saved only 20. The range ends at 20. A
+ * refund at 15 becomes a dead letter, and one at 25 reaches the handler.
+ * Without the fence, the worker could save 30, and the second refund would be
+ * lost.
+ *
+ * A range follows its type to another consumer. If a handler may have run while
+ * the range was open, it becomes only a warning (MISSED_INEXACT).
+ */
 #include "app/deploy/apply/missed_record.h"
 
 #include "app/deploy/facts/dropped_types.h"

@@ -1,11 +1,7 @@
 /*
  * Missed record -- opens a range (engine/rows/missed_range.h) when a rollback
  * drops an event type, and closes it when a handler returns. It runs in the
- * activation's transaction, and reads no events.
- *
- * Invariant: each edge is a copy of the locked checkpoints, and every worker is
- * fenced at that moment. For example, a worker has passed position 30 but saved
- * only 20. The range ends at 20, and the new handler gets the later events.
+ * activation's transaction.
  */
 #ifndef HOST_APP_DEPLOY_APPLY_MISSED_RECORD_H
 #define HOST_APP_DEPLOY_APPLY_MISSED_RECORD_H

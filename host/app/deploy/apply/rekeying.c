@@ -1,3 +1,21 @@
+/*
+ * Whether a new key function is safe depends on the checkpoints
+ * (app/deploy/facts/key_change.c), which running hosts keep moving. try_hold()
+ * therefore repeats the check under their locks. In the same transaction it
+ * "holds" the consumer: it sets OWNER_HELD, which no scripts may run, and
+ * fences the leases.
+ *
+ * Invariant: no batch moves the checkpoints of a held consumer, so the check is
+ * still valid when the deployment activates the new key.
+ *
+ * Example: both partitions of `mail` are at 60, and the check passes. Without
+ * the hold, partition 1 could reach 75 while the deployment creates its tables,
+ * and the key would be refused after those were committed.
+ *
+ * If the former keys are unknown (`waits`), a first fence makes the running
+ * hosts write all checkpoints with each batch. The hold is then retried for
+ * NARROW_FENCED_US, until it finds no message between them.
+ */
 #include "app/deploy/apply/rekeying.h"
 
 #include "app/deploy/facts/key_change.h"

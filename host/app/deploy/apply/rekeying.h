@@ -1,7 +1,6 @@
 /*
- * Rekeying -- stops the consumers that get other keys on all hosts, so that
- * their partitions cannot move apart and make deployment_activate refuse a
- * half-applied deployment. After a crash, adoption_try ends the hold.
+ * Rekeying -- stops the consumers that get other keys, on all hosts, until
+ * deployment_activate. After a crash, adoption_try ends this hold.
  */
 #ifndef HOST_APP_DEPLOY_APPLY_REKEYING_H
 #define HOST_APP_DEPLOY_APPLY_REKEYING_H

@@ -1,3 +1,21 @@
+/*
+ * A rename changes the name in the consumer's row. Checkpoints and undelivered
+ * messages refer to its id, and need no change. Saga rows and manifest entries
+ * are stored by name, so the rows are renamed and the entries copied.
+ *
+ * Invariant: the two names never both run. One transaction, under the
+ * checkpoint locks, renames the consumer, deletes its leases, and records the
+ * new name as the successor of the former one.
+ *
+ * Example: `mail`, at 500, becomes `notify` with renamed_from = "mail", and
+ * continues at 501. A host of the former scripts loses its leases, and finds
+ * the successor. Without that record, it would register `mail` as a new
+ * consumer, and both would send each mail.
+ *
+ * hold() registers a new consumer as halted if it takes event types from
+ * another, so that it cannot start before handover_apply.c has chosen its
+ * position.
+ */
 #include "app/deploy/apply/renaming.h"
 
 #include "app/deploy/plan/consumer_rename.h"
@@ -93,7 +111,8 @@ static enum status hold(struct consumer_rename *r, struct diag *diag)
     const char *version = manifest_get(&r->plan->previous, name.name,
                                        MANIFEST_VERSION);
 
-    /* The facts of an unsubscribed namesake would hide that it is new. */
+    /* The facts of an unsubscribed consumer with the same name would hide that
+     * this one is new. */
     if (status == STATUS_OK && version != NULL &&
         strcmp(version, r->d->version) == 0)
         status = manifest_put(

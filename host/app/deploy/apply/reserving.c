@@ -1,3 +1,19 @@
+/*
+ * In a rolling rollback, a host of older scripts starts while newer hosts still
+ * own the consumers. It reserves the event types that only its scripts handle.
+ * If its key function differs, it also asks that one worker run all partitions,
+ * which keeps them at one position for the change of keys.
+ *
+ * Invariant: a reservation is stored under the checkpoint locks, together with
+ * a fence of all leases. The owner therefore commits no further batch before it
+ * has read the reservation.
+ *
+ * Example: release 2 has removed Refunded from `mail`, which is at 100. A host
+ * of release 1 starts, and reserves Refunded after 100. Release 2 stops before
+ * the refund at 105, which it would otherwise pass, and release 1 applies it
+ * after the rollback. If release 2 had moved the handler to `billing`, the type
+ * would not be reserved, because `billing` applies those events.
+ */
 #include "app/deploy/apply/reserving.h"
 
 #include "app/deploy/apply/activation.h"

@@ -1,3 +1,19 @@
+/*
+ * A host that starts with older scripts beside newer hosts deploys nothing. It
+ * stores a request for a rollback, and the hosts of its scripts poll here.
+ *
+ * Invariant: older scripts deploy themselves only if one of their hosts has
+ * started since the newest release was deployed, and the newer hosts have been
+ * silent for lease.duration while this host could write. A failed poll restarts
+ * the wait, because a database outage silences healthy hosts too.
+ *
+ * Example: hosts A and B run release 1, and B is updated to release 2. If B
+ * dies, no request exists, so a crash does not undo the upgrade. A can only
+ * become an acting owner (adoption.c). If host C starts with release 1 before B
+ * stops, release 1 is deployed about one lease after that stop. If B was only
+ * disconnected, it finds that its release was rolled back, and deploys it
+ * again.
+ */
 #include "app/deploy/apply/rollback.h"
 
 #include "app/deploy/apply/activation.h"

@@ -1,15 +1,5 @@
 /*
  * Rollback -- decides when a running host deploys its scripts by itself.
- *
- * Invariant: older scripts do so only if one of their hosts has started since
- * the newest release was deployed, which is stored as a request, and the newer
- * hosts have been silent for lease.duration while this host could write.
- *
- * For example, hosts A and B run release 1, and B is updated to release 2. If B
- * then dies, A requests nothing, and is only the acting owner. If C starts with
- * release 1 before B stops, release 1 is deployed one lease later. Should B
- * only have been cut off, it finds that its release was displaced, and deploys
- * it again.
  */
 #ifndef HOST_APP_DEPLOY_APPLY_ROLLBACK_H
 #define HOST_APP_DEPLOY_APPLY_ROLLBACK_H

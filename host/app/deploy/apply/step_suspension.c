@@ -1,3 +1,16 @@
+/*
+ * A saga step's entry in the manifest outlasts the step. A rollback marks a
+ * removed step as suspended, unless it has a compensation or is the pivot. When
+ * the step returns, its timeouts become dead letters, unless it is retriable.
+ *
+ * Invariant: a saga never times out because of a reply that a rollback has
+ * passed.
+ *
+ * Example: O-1 awaits `greet`, and older scripts pass its reply. The timeout
+ * waits while they run. When `greet` returns, the overdue timeout would fail a
+ * step that has succeeded. Instead it becomes a dead letter, as does the reply
+ * (missed_record.c). Retrying the reply continues O-1 and replaces the timeout.
+ */
 #include "app/deploy/apply/step_suspension.h"
 
 #include "app/deploy/facts/removed_steps.h"

@@ -1,11 +1,6 @@
 /*
  * Step suspension -- suspends the steps that a rollback removes, and resumes
  * them when they return.
- *
- * A saga never times out because of a reply that a rollback has passed. For
- * example, O-1 awaits `greet`, and older scripts pass its reply. The timeout
- * waits while they run. When `greet` returns, the reply and the timeout become
- * dead letters, and retrying the reply replaces the timeout.
  */
 #ifndef HOST_APP_DEPLOY_APPLY_STEP_SUSPENSION_H
 #define HOST_APP_DEPLOY_APPLY_STEP_SUSPENSION_H

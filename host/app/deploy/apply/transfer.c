@@ -1,3 +1,21 @@
+/*
+ * An event type moves from one consumer, the giver, to another, the taker. This
+ * file corrects the taker's checkpoints with rows for single events. It copies
+ * the giver's failed and waiting messages, and then scans the positions on
+ * which the two can disagree. Each key of an event (a unit) is judged
+ * separately.
+ *
+ * Invariant: the taker gets each moved event that the giver has not applied,
+ * and repeats none that it has. An event becomes a dead letter, for an operator
+ * to decide, if a paused giver has not read it, or if only a key function of
+ * other scripts could determine whether it was applied.
+ *
+ * Example: the taker continues after 50. The giver's partition 0 is at 30, and
+ * its partition 1 at 70. Paid at 40 in partition 0 would be lost, so it becomes
+ * a waiting message of the taker. Paid at 60 in partition 1 would be applied
+ * twice, so the taker gets a skip row. Paid at 55 in partition 0 needs no row,
+ * because the taker will read it.
+ */
 #include "app/deploy/apply/transfer.h"
 
 #include "base/hash.h"

@@ -1,3 +1,17 @@
+/*
+ * The row of a failed or waiting message stores its key and partition, and
+ * blocks the later messages of that key. A new key function outdates both.
+ *
+ * Invariant: a row that gets a new key also gets that key's partition. If its
+ * handler has already failed, the delivery keeps its id, although such ids
+ * depend on the key. The row's new id carries it (delivery_name_keep).
+ * Projections need no such id.
+ *
+ * Example: Paid at 50 has timed out in an HTTP call under the key "O-7", and
+ * the new function gives "C-3". The row moves to "C-3", so that the event of
+ * "C-3" at 60 cannot overtake it. The retry sends the same idempotency key as
+ * the first attempt. With another one, the customer could be charged twice.
+ */
 #include "app/deploy/apply/undelivered_rekey.h"
 
 #include "base/hash.h"

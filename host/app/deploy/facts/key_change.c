@@ -1,3 +1,18 @@
+/*
+ * A message's key selects its partition, and each partition has its own
+ * checkpoint. Only the messages in the gap between the lowest and the highest
+ * checkpoint are at risk, so both key functions are run on those. If the former
+ * function is unavailable, as at a start, any message there refuses the change.
+ *
+ * Invariant: under the new keys, each applied message is still at or below its
+ * partition's checkpoint, and each unapplied message is still above it.
+ *
+ * Example: partition 0 is at 40, and partition 1 at 60. The new key moves
+ * message 50 from partition 0 to 1. It would never be applied, so the change is
+ * refused. If it moves from 1 to 0, it would be applied twice. That change is
+ * allowed if partition 0 has nothing to apply up to 60 under the former keys,
+ * because `on_gap` can then advance it to 60.
+ */
 #include "app/deploy/facts/key_change.h"
 
 #include "app/declared_consumer.h"

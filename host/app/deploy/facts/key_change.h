@@ -1,8 +1,6 @@
 /*
- * Key change -- guards a new key function that takes effect without a rebuild.
- * A consumer's partitions can be at different positions. A message between
- * those positions would be skipped or applied twice if the new function moved
- * it to another partition.
+ * Key change -- checks that a new key function, which takes effect without a
+ * rebuild, skips no message and applies none twice.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_KEY_CHANGE_H
 #define HOST_APP_DEPLOY_FACTS_KEY_CHANGE_H

@@ -1,3 +1,17 @@
+/*
+ * Commands fail for a stream with an event that its aggregate can no longer
+ * apply. Finding such an event may read the whole event store, so a deployment
+ * stores how far it has searched for each lost type.
+ *
+ * Invariant: the stored position lies just before the first such event that the
+ * search saw, or at the high-water mark if it saw none. Later searches continue
+ * after that position.
+ *
+ * Example: `account` loses its apply function for Frozen, whose first event is
+ * at 70000. The deployment stores 69999. `status` reads only BRIEF_SPAN
+ * positions, and still finds the event. If the function returns and is lost
+ * again, the search starts at 0.
+ */
 #include "app/deploy/facts/lost_types.h"
 
 #include "app/deploy/facts/event_search.h"

@@ -1,9 +1,5 @@
 /*
  * Lost types -- the event types that a deployed aggregate once applied.
- *
- * Each has a stored position, up to which the aggregate has no such event. If
- * the first one is at 70, a deployment stores 69. `status` then finds it
- * without a scan, and the next deployment searches nothing twice.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_LOST_TYPES_H
 #define HOST_APP_DEPLOY_FACTS_LOST_TYPES_H

@@ -1,3 +1,21 @@
+/*
+ * Scripts do not declare that a handler has moved. This file infers it by
+ * comparing each listener, saga and route (a party) with its last deployment.
+ * Each type that one party (the giver) loses is offered to the others (the
+ * takers). The types that earlier deployments dropped come from left_type.h.
+ * `renamed_from = false` on either side denies a move.
+ *
+ * Invariant: a move covers only events that the giver read and no longer reads,
+ * and that the taker reads and did not read.
+ *
+ * Example: `billing` loses Paid of all aggregates, and `mail` gains Paid of
+ * orders. Only the payments of orders move. Without the move, `mail` would
+ * continue at its own checkpoint, and repeat or skip the payments between the
+ * two checkpoints. If `billing` had read only invoices, nothing would move.
+ *
+ * A new taker is "held" while it is halted before its first event. It has taken
+ * nothing yet, so the next deployment offers the type again.
+ */
 #include "app/deploy/facts/moves.h"
 
 #include "app/deploy/facts/progress.h"
@@ -274,8 +292,9 @@ static enum status offer(struct moves *m, struct move move, struct text type,
         if (to->d == NULL || to->d->applies_all ||
             (!to->is_new && (move.doubtful || is_held(to))))
             continue;
-        /* A giver that kept running has passed the events of its held taker. A
-         * namesake of another kind cannot get them with renamed_from. */
+        /* A giver that kept running has passed the events of its held taker.
+         * Another kind of consumer with its name cannot get them with
+         * renamed_from. */
         move.owed = row == NULL ||
                     (*row->taker != '\0' &&
                      (row->positions.count > 0 ||

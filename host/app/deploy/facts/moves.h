@@ -1,10 +1,6 @@
 /*
  * Moves -- finds the event types that leave one consumer with effects and enter
  * another.
- *
- * Invariant: a move covers only events that the giver read and no longer reads,
- * and that the taker reads and did not read. For example, `x` loses Paid of all
- * aggregates, and `y` gains Paid of orders. Only the payments of orders move.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_MOVES_H
 #define HOST_APP_DEPLOY_FACTS_MOVES_H

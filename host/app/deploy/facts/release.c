@@ -1,3 +1,22 @@
+/*
+ * A set of scripts has two numbers. `first`, its original one, shows whether a
+ * deployment is a rollback. `number` is its precedence, and shows whether a
+ * starting host must yield to others. Only the last KEPT numbers are
+ * remembered.
+ *
+ * Invariant: `first` never changes, and `number` only rises. A start renumbers
+ * known scripts only when they return after a rollback.
+ *
+ * Example: scripts A and then B are deployed, as 1 and 2. A host of A restarts,
+ * and is still 1. With a new number, any crash during a rolling upgrade would
+ * undo the upgrade. There are two ways back to A:
+ *
+ * - A reload makes A number 3. Its `first` stays 1, so this is a rollback. When
+ *   B starts again, it "returns" as 4, because its `first` is higher.
+ *
+ * - A start after B's hosts have left keeps the numbers, and stores that 1 is
+ *   deployed in place of 2. B is then "displaced", and returns as 3.
+ */
 #include "app/deploy/facts/release.h"
 
 #include "app/deploy/facts/script_record.h"

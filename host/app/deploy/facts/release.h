@@ -1,8 +1,6 @@
 /*
  * Release -- numbers each set of scripts when it is first deployed, so that a
- * restart of earlier scripts can tell that later ones exist. A reload renumbers
- * its scripts, and so does their return after a rollback. A rollback by a start
- * keeps the numbers.
+ * restart of earlier scripts can tell that later ones exist.
  *
  * Hosts with unrelated scripts may share a database. A release therefore
  * follows another only if it declares one of the same names.

@@ -1,3 +1,17 @@
+/*
+ * A saga continues with the step that is declared after the one it awaits. To
+ * detect a reordering, the manifest stores pairs of a step and a later step.
+ *
+ * Invariant: the entry has every pair of the declared order. It also keeps each
+ * pair of an earlier order for as long as that pair's later step is declared.
+ *
+ * Example: the steps reserve, pay, ship become pay, reserve, ship. Saga O-1
+ * awaits `reserve`, and would ship without a payment. The entry keeps
+ * (reserve, pay), which contradicts the new order, so the check reports the
+ * sagas that await `reserve` and have no `pay`. A comparison with only the
+ * previous scripts would forget O-1 at the next deployment. A new first step
+ * has never followed another, so active sagas may skip it.
+ */
 #include "app/deploy/facts/step_order.h"
 
 #include "model/saga/saga_moved.h"

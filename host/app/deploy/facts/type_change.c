@@ -1,3 +1,18 @@
+/*
+ * Other event types change a projection's fingerprint, which normally halts it.
+ * type_change_find_conflict() finds the harmless cases. It recomputes the
+ * fingerprint with the former types, to prove that only they explain the
+ * change, and then searches for events of the added and the removed types.
+ *
+ * Invariant: a change is harmless only if no such event lies at or below the
+ * highest checkpoint, so that a rebuild would read the same events. Events that
+ * may have been purged or archived count as found.
+ *
+ * Example: `balances` has partitions at 480 and 500, and gains Refunded. If the
+ * first refund is at 510, the projection continues with its read models. A
+ * refund at 490 is a conflict, whatever its partition: the projection may have
+ * passed it, and one balance would then stay wrong.
+ */
 #include "app/deploy/facts/type_change.h"
 
 #include "script/declare/fingerprint_compute.h"

@@ -1,3 +1,19 @@
+/*
+ * Event types have no index, so each search may read the whole topic. A plan
+ * first collects its questions with a limit of 0. Each page is then read with
+ * the combined filter of all open questions that have reached the same
+ * position.
+ *
+ * Invariant: no event that a question asks for lies at or below its `clear`.
+ * Positions up to a checkpoint are final, so that stays true in later
+ * transactions.
+ *
+ * Example: `balances`, at 900, gains Refunded, and `stock`, at 1000, gains
+ * Returned. Neither type has events. The scan reads up to 900 once for both
+ * types, and 901 to 1000 for Returned. If `balances` has reached 920 when the
+ * deployment locks it, only 901 to 920 are read under the lock, instead of the
+ * whole topic again.
+ */
 #include "app/deploy/facts/type_scan.h"
 
 #include "app/declared_consumer.h"

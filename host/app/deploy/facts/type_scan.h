@@ -1,13 +1,6 @@
 /*
  * Type scan -- answers many questions of the form "is there such an event up to
- * this position?" in one pass, because event types have no index.
- *
- * Invariant: no event of a question lies at or below its `clear`. Positions up
- * to a checkpoint are final, so that stays true in later transactions.
- *
- * For example, projections at positions 900 and 1000 gain a type each. The scan
- * reads up to 900 for both types, and up to 1000 for the second. If the first
- * has reached 920 when it is locked, only 901 to 920 are read then.
+ * this position?" in one pass.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_TYPE_SCAN_H
 #define HOST_APP_DEPLOY_FACTS_TYPE_SCAN_H

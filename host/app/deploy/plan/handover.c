@@ -1,3 +1,22 @@
+/*
+ * A consumer has one checkpoint per source and partition for all its event
+ * types. When it (the taker) gains a type from another consumer (the giver),
+ * that checkpoint must express the progress of both. Each progress is a "cut",
+ * and place() searches for a position that fits all cuts. Nothing is
+ * written here.
+ *
+ * Invariant: a checkpoint fits only if no event that is still to be applied
+ * lies at or below it, and no applied event lies above it.
+ *
+ * Example: Paid moves from `billing`, which is at 70, to `mail`, which has
+ * applied Shipped up to 90. Shipped is at 75, and Paid at 80. Checkpoint 90
+ * would lose the payment, and 70 would repeat the shipment, so `mail` gets 79.
+ * With another Shipped at 85, no checkpoint fits.
+ *
+ * The lag is then an obstacle, which the deployed scripts must remove by
+ * catching up. Where allow_transfer() permits it, as in a rollback,
+ * app/deploy/apply/transfer.c hands the events over one by one instead.
+ */
 #include "app/deploy/plan/handover.h"
 
 #include "app/deploy/facts/runners.h"
@@ -114,8 +133,8 @@ static enum status find_cut(struct taker *t, const struct handover *h,
     return status == STATUS_OK ? check_unfinished(t, h, diag) : status;
 }
 
-/* Finds the highest checkpoint for partition `p` that passes no owed event.
- * Clears *fits if an applied event lies above it. */
+/* Finds the highest checkpoint for partition `p` that passes no event that is
+ * still to be applied. Clears *fits if an applied event lies above it. */
 static enum status place(struct progress to, int p, const struct cut *cuts,
                          size_t count, int64_t *target, bool *fits,
                          struct diag *diag)
@@ -170,7 +189,7 @@ static struct cut kept_types(const struct taker *t, const struct declaration *d)
     return cut;
 }
 
-/* A returning consumer still owes the aggregates that it did not hand over. */
+/* A returning consumer must still apply the aggregates that it kept. */
 static struct cut kept_aggregates(const struct taker *t,
                                   const struct handover *h, struct cut kept)
 {
@@ -228,7 +247,7 @@ static enum status read_giver(const struct moves *m, struct handover *h,
     enum status status = STATUS_OK;
 
     *aggregates = moves_aggregates(m, move, d->source);
-    /* A namesake replaces the facts of the giver in the manifest. */
+    /* A consumer with the same name replaces the giver's manifest entries. */
     h->from = (struct progress){.app = m->app,
                                 .d = d,
                                 .own_key = move->from->former.own_key ||

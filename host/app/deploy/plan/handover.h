@@ -2,12 +2,6 @@
  * Handover -- lets a consumer take a moved event type
  * (app/deploy/facts/moves.h) exactly where the other consumer stopped, or
  * objects to the deployment.
- *
- * Invariant: each event below the taker's new checkpoint is applied, and none
- * above it. For example, the giver has applied Paid up to 7, and the taker its
- * own types up to 9. Checkpoint 7 fits unless 8 or 9 is an event of the taker,
- * and 9 fits unless one is a Paid. If neither fits, either lag is an obstacle,
- * or app/deploy/apply/transfer.h records the events that break the invariant.
  */
 #ifndef HOST_APP_DEPLOY_PLAN_HANDOVER_H
 #define HOST_APP_DEPLOY_PLAN_HANDOVER_H
@@ -40,8 +34,8 @@ struct taker {
     const struct party *party;
     const struct move *move; /* the one with the obstacle, any, or NULL */
     enum obstacle obstacle;
-    bool may_halt;     /* the obstacle holds only this consumer */
-    bool is_passing;   /* running hosts remove the obstacle */
+    bool may_halt;     /* the obstacle halts only this consumer */
+    bool is_passing;   /* temporary: running hosts remove the obstacle */
     bool transfers;    /* checkpoints alone do not hand everything over */
     int64_t **targets; /* by source and partition; NULL if they stay */
     struct handover *handovers;
