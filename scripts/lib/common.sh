@@ -27,3 +27,16 @@ build() {
         die "the $preset build failed; its output is above and in $log"
     }
 }
+
+# Prints a tar archive of the checkout, without the files that git ignores.
+pack_checkout() {
+    git -C "$root" ls-files -zco --exclude-standard |
+        tar -C "$root" --null --files-from=- --ignore-failed-read --owner=0 --group=0 -cf -
+}
+
+# Prints the configured apt sources of Debian 12. Without any, mmdebstrap uses its default mirror.
+debian12_sources() {
+    # shellcheck disable=SC2016 # apt expands these fields
+    apt-get indextargets --format 'deb $(REPO_URI) $(CODENAME) main' \
+        'Origin: Debian' 'Component: main' | grep ' bookworm' | sort -u
+}

@@ -21,8 +21,8 @@ AREAS = {
     r"spec/fuzz/.*": r"\Afuzz",
     r"spec/scripts/.*\.py": r"\Ascripts",
 }
-WHOLE_TREE = ("check", "check-self", "compare", "compilers", "every-file", "mutants-apply",
-              "package", "platforms", "scripts")
+WHOLE_TREE = ("check", "check-self", "compare", "compilers", "every-file", "image",
+              "mutants-apply", "package", "platforms", "scripts")
 
 
 def area_of(file: str) -> str:

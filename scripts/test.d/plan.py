@@ -118,6 +118,10 @@ def platform(name: str, log: Log) -> Outcome:
     return log.succeeds("scripts/platforms", name, limit=LONG_LIMIT)
 
 
+def image(log: Log) -> Outcome:
+    return count_summary(*log.run(["scripts/image"], limit=LONG_LIMIT))
+
+
 def campaign(words: str, log: Log) -> Outcome:
     outcome = script(f"scripts/faults {words}", log)
     work = ROOT / "build/faults" / log.lane.env["MOONTIDE_SERVERS"]
@@ -218,6 +222,7 @@ def jobs(full: bool) -> Iterator[Job]:
     yield wide("package", "", partial(package, full), alone=not full)
     for name in ("debian13", "arm64"):
         yield Job("platforms", name, partial(platform, name), alone=True, tools=("roots",))
+    yield Job("image", "", image, alone=True, tools=("image",))
     if not WITHOUT_CONDA:
         yield Job("compilers", "", partial(succeeds, "scripts/compilers"), alone=True)
     yield from conda_server_jobs()
