@@ -6,6 +6,7 @@
 #include "model/saga/saga_step_operate.h"
 #include "sql_statements.h"
 
+/* The first release that marks events. It does not follow the version. */
 #define RELEASE "0.6.0"
 /* Added to a deferral, so that it is rarely written. */
 #define SLACK_US (3600 * CLOCK_SECOND)

@@ -6,8 +6,6 @@
 #include "store/schema/state_table.h"
 
 #define KIND RUNNING_HOSTS_KIND
-#define RELEASE                                                                \
-    "0.6.0" /* or later; raise it when hosts must be distinguished */
 
 #define INTERVAL_MIN_US CLOCK_SECOND
 #define INTERVAL_MAX_US (30 * CLOCK_SECOND)
@@ -44,7 +42,7 @@ enum status running_hosts_record(struct application *app,
     if (status != STATUS_OK || !state.writable)
         return status;
     uuid_format(host, id);
-    return runs ? state_table_put(&state, KIND, id, "", RELEASE, diag)
+    return runs ? state_table_put(&state, KIND, id, "", MOONTIDE_VERSION, diag)
                 : state_table_delete(&state, KIND, id, "", diag);
 }
 
