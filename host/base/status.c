@@ -63,7 +63,7 @@ enum status diag_set(struct diag *diag, enum status status, const char *format,
     va_end(args);
     diag->status = status;
     diag->constraint[0] = '\0';
-    diag->malformed = diag->denied = false;
+    diag->malformed = diag->denied = diag->bad_value = false;
     diag->blame = BLAME_UNKNOWN;
     return status;
 }

@@ -60,6 +60,8 @@ struct diag {
      * it names a missing column. */
     bool malformed;
     bool denied; /* PERMANENT: the database user lacks a privilege */
+    /* PERMANENT: a value does not fit its type. Only PostgreSQL reports it. */
+    bool bad_value;
     enum blame blame;
 };
 

@@ -337,10 +337,8 @@ static enum status finish(struct db *db, struct query *q, enum status status,
         status = db_rows_each(db, DB_BIND_N(&statement, q->params, q->nparams),
                               fn, arg, diag);
     }
-    /* SQLSTATE class 22 means that the database cannot represent a caller's
-     * value. */
-    if (status == STATUS_PERMANENT &&
-        strstr(diag->message, "(SQLSTATE 22") != NULL)
+    /* The values are the caller's. */
+    if (status == STATUS_PERMANENT && diag->bad_value)
         status = diag->status = STATUS_USAGE;
     buffer_free(&text);
     buffer_free(&q->sql);

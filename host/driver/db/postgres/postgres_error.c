@@ -250,8 +250,10 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
     if (strcmp(sqlstate, "55P03") == 0 && diag != NULL)
         text_clean(TEXT_LITERAL(DB_LOCK_TIMEOUT), diag->constraint,
                    sizeof(diag->constraint));
-    if (diag != NULL)
+    if (diag != NULL) {
         diag->denied = is_denied(result);
+        diag->bad_value = strncmp(sqlstate, "22", 2) == 0;
+    }
     if (session->read_only && strcmp(sqlstate, "42501") == 0)
         add_grant(session, result, diag);
     /* Malformed means a syntax error, or an unknown table, column or conflict
