@@ -23,12 +23,17 @@ static unsigned draw_faults(void)
  * of seeds therefore tests its safeguard, however the calls are timed. */
 enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 
-/* The first seeds all have an aim. */
+/* The seeds of each scenario (docs/internals/proof.md). If two rules select a
+ * seed, the first one in plan_draw wins.
+ *
+ * The first seeds all have an aim. The next five, and every twentieth one after
+ * them, change key functions. */
 #define AIMED_SEEDS 25
 /* These seeds, and every twentieth one after them, archive streams. */
 #define ARCHIVE_SEEDS_FIRST 61
 #define ARCHIVE_SEEDS_LAST  70
-/* These seeds, and every tenth one after them, forget people. */
+/* These seeds, and every tenth one after them, forget people. Those up to
+ * ERASURE_SEEDS_AIMED have no other faults. */
 #define ERASURE_SEEDS_FIRST 71
 #define ERASURE_SEEDS_AIMED 73
 #define ERASURE_SEEDS_LAST  75
