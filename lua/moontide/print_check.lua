@@ -112,6 +112,8 @@ return {
     out:say("Configuration (%s)", report.configuration_file or "no file")
     for _, name in ipairs(settings) do
       local value = (settings[name].value or "null"):gsub("^%[(.*)%]$", "{%1}")
+      -- Its default differs from false, which the JSON keeps for compatibility.
+      if name == "test.scratch" and settings[name].origin == "default" then value = "not set" end
       out:say("  %s = %s (%s)", name, value, settings[name].origin)
     end
     out:say ""

@@ -29,7 +29,8 @@ SECTIONS = {
 }
 # The program computes these defaults when it starts.
 COMPUTED = {"workers": "the number of cores; 1 on SQLite, H2 and HSQLDB",
-            "log.format": "depends on the output", "outbox.relay": "depends on `brokers`"}
+            "log.format": "depends on the output", "outbox.relay": "depends on `brokers`",
+            "test.scratch": "not set"}
 
 Setting = dict[str, str]
 

@@ -323,7 +323,8 @@ const struct settings_key settings_keys[] = {
      TARGET(test_scratch),
      .fallback = "false",
      .allowed = "true or false",
-     .doc = "specs avoid the file in DATABASE_URL; unset: if it exists"},
+     .doc = "whether specs use temporary files in place of the SQLite file in "
+            "DATABASE_URL; if not set, they do so when that file exists"},
     {.name = "prepare",
      .kind = SETTINGS_BOOLEAN,
      TARGET(prepare),
@@ -340,8 +341,9 @@ const struct settings_key settings_keys[] = {
      .kind = SETTINGS_NOTIFY,
      TARGET(notify_url),
      .fallback = "",
-     .allowed = DB_URL_FORMS,
-     .doc = "direct connection for notifications, if database is a pooler"},
+     .allowed = "postgresql://...",
+     .doc = "direct connection for PostgreSQL's notifications, if database is "
+            "a pooler"},
     {.name = "installation",
      .kind = SETTINGS_OPTIONAL,
      TARGET(installation),

@@ -281,4 +281,10 @@ describe("the configuration", function()
     for key in pairs(app:json("check").configuration) do assert.matches(key .. " = ", out, 1, true) end
     assert.matches("batch = 5000 (default)", out, 1, true)
   end)
+
+  it("is printed with the difference between an unset test.scratch and false", function()
+    assert.matches("test.scratch = not set (default)", app:ok "check", 1, true)
+    app:write("moontide.conf.lua", "return { test = { scratch = false } }")
+    assert.matches("test.scratch = false (", app:ok "check", 1, true)
+  end)
 end)
