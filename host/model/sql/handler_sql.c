@@ -1,5 +1,6 @@
 #include "model/sql/handler_sql.h"
 
+#include "base/map.h"
 #include "base/memory.h"
 #include "driver/db/db_queue_query.h"
 #include "driver/db/db_race.h"
@@ -18,7 +19,7 @@
 /* A statement or an upsert that the batch will send. */
 struct entry {
     const struct db_table *upsert; /* NULL for a plain statement */
-    const struct db_sql *sql;
+    size_t statement;              /* index in `statements` */
     struct db_value *params;
     size_t nparams;
     const char *where;
@@ -30,7 +31,9 @@ struct handler_sql {
     handler_guard_fn guard;
     void *guard_arg;
     struct sql_redirect *redirect;
-    struct arena arena; /* the entries' data; reset for each batch */
+    struct arena arena;        /* the entries' data; reset for each batch */
+    struct db_sql *statements; /* each distinct one, in `arena` */
+    struct map by_text;        /* text -> index in `statements` */
     struct entry *entries;
     size_t count, capacity;
     size_t sent;                 /* entries handed to the connection */
@@ -71,6 +74,7 @@ void handler_sql_free(struct handler_sql *sql)
     if (sql == NULL)
         return;
     mem_free(sql->entries);
+    map_free(&sql->by_text);
     arena_free(&sql->arena);
     mem_free(sql);
 }
@@ -78,6 +82,8 @@ void handler_sql_free(struct handler_sql *sql)
 void handler_sql_batch_begin(struct handler_sql *sql, bool may_write)
 {
     sql->shapes = NULL;
+    sql->statements = NULL;
+    map_clear(&sql->by_text);
     arena_reset(&sql->arena);
     sql->may_write = may_write;
     sql->count = sql->sent = sql->call_first = sql->ordered = 0;
@@ -88,6 +94,7 @@ void handler_sql_batch_begin(struct handler_sql *sql, bool may_write)
 
 void handler_sql_trim(struct handler_sql *sql)
 {
+    map_free(&sql->by_text);
     arena_free(&sql->arena);
     handler_sql_batch_begin(sql, sql->may_write);
 }
@@ -326,6 +333,24 @@ static struct db_value keep_value(struct arena *arena,
     return kept;
 }
 
+/* The script may free its text when the batch ends, which in a shared or
+ * pipelined transaction is before the queue is sent. */
+static size_t keep_statement(struct handler_sql *sql, struct db_sql statement)
+{
+    const size_t count = sql->by_text.count;
+    const int64_t at = map_get(&sql->by_text, statement.text);
+    bool added;
+
+    if (at != MAP_ABSENT)
+        return (size_t)at;
+    statement.text = arena_copy(&sql->arena, statement.text);
+    sql->statements = arena_grow(&sql->arena, sql->statements, count,
+                                 sizeof(statement));
+    sql->statements[count] = statement;
+    map_put(&sql->by_text, statement.text, (int64_t)count, &added);
+    return count;
+}
+
 void handler_sql_guard(struct handler_sql *sql, handler_guard_fn guard,
                        void *arg)
 {
@@ -399,7 +424,7 @@ enum status handler_sql_execute(struct handler_sql *sql,
     if (status != STATUS_OK)
         return status;
     entry = entry_add(sql, arena_string(&sql->arena, text_of(where)));
-    entry->sql = statement;
+    entry->statement = keep_statement(sql, *statement);
     entry->nparams = nparams;
     entry->params = arena_alloc(&sql->arena,
                                 nparams * sizeof(*entry->params) + 1);
@@ -496,7 +521,9 @@ static enum status send_to(struct handler_sql *sql, size_t end,
         if (e->upsert != NULL)
             status = send_upserts(sql, end, diag);
         else
-            status = db_queue(sql->db, DB_BIND_N(e->sql, e->params, e->nparams),
+            status = db_queue(sql->db,
+                              DB_BIND_N(&sql->statements[e->statement],
+                                        e->params, e->nparams),
                               DB_ANY_ROWS, (int64_t)sql->sent++, diag);
     }
     return status;

@@ -37,7 +37,7 @@ bool handler_sql_may_write(const struct handler_sql *sql);
 void handler_sql_deadline(struct handler_sql *sql, int64_t at_us);
 
 /** Queues a statement. `where` is the caller's "script:line" for error
- * messages, and is copied. */
+ * messages. All arguments are copied. */
 enum status handler_sql_execute(struct handler_sql *sql,
                                 const struct db_sql *statement,
                                 const struct db_value *params, size_t nparams,

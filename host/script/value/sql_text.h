@@ -1,7 +1,6 @@
 /*
  * SQL text -- caches the scripts' statements with `?` rewritten for the
- * dialect. A statement's address is stable until the batch ends, because the
- * queue points to it.
+ * dialect. A statement's address is stable until the batch ends.
  */
 #ifndef HOST_SCRIPT_VALUE_SQL_TEXT_H
 #define HOST_SCRIPT_VALUE_SQL_TEXT_H
