@@ -1,5 +1,5 @@
 /*
- * Checkpoint moves -- advances checkpoints of several projections with two
+ * Checkpoint moves -- advances checkpoints of several consumers with two
  * statements, without reading them first. The first statement moves and locks
  * them. The second checks everything else that the host has assumed, and sees
  * what was committed while the first one waited.
@@ -10,7 +10,7 @@
 #include "base/buffer.h"
 #include "engine/rows/checkpoint.h"
 
-/** One checkpoint, and what the host assumes about its projection. */
+/** One checkpoint, and what the host assumes about its consumer. */
 struct checkpoint_move {
     const char *consumer_id;
     int partition;

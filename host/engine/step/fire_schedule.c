@@ -4,10 +4,11 @@
  * Invariant: a deadline fires only after its saga has reached, in each source,
  * an end position that was read at or after the due time.
  *
- * A "turn" fixes one such reading per source. It waits for the high-water mark
- * and the saga to reach that end, and then fires the deadlines up to the time
- * of the earliest reading. Later messages cannot prolong the wait. The next due
- * time is cached from the last poll and from this process's own deadlines.
+ * A "turn" chooses one such reading per source. It waits for the high-water
+ * mark and the saga to reach that end, and then fires the deadlines up to the
+ * time of the earliest reading. Later messages cannot prolong the wait. The
+ * next due time is cached from the last poll and from this process's own
+ * deadlines.
  *
  * Example: a payment timeout is due at 12:00:00. PaymentReceived was stored at
  * 11:59:58 at position 88, but the saga is only at 70. The end is 90 when it is

@@ -1,7 +1,7 @@
 /*
  * Fire schedule -- decides when a saga polls for due deadlines and fires them.
- * A stored reply precedes its timeout. A turn is one round of catching up and
- * then firing; see fire_schedule.c.
+ * A reply that was stored by the due time precedes its timeout. A turn is one
+ * round of catching up and then firing; see fire_schedule.c.
  *
  * The next due time is cached, so the host must report an operator's changes
  * with fire_set_next.

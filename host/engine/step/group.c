@@ -1,5 +1,6 @@
 /*
- * Queues conditional checkpoint updates, runs each member's handlers, and
+ * Applies the pages of several consumers (members) in one transaction. It
+ * queues conditional checkpoint updates, runs each member's handlers, and
  * commits. That saves the round trip in which the locked path
  * (engine/batch/transaction.h) reads the checkpoints.
  *
@@ -12,9 +13,9 @@
  * update "from 100 to 103" misses its rows, so both members roll back without
  * using an attempt. An unconditional update would count the events twice.
  *
- * A pipelined group fills its transaction while the previous commit is pending.
- * If that commit fails, the group rolls back too, because its page may start
- * after messages that were never applied.
+ * A pipelined group has one member, and fills its transaction while the
+ * previous commit is pending. If that commit fails, the group rolls back too,
+ * because its page may start after messages that were never applied.
  */
 #include "engine/step/group.h"
 

@@ -3,17 +3,19 @@
  *
  * Invariant: the state equals that of applying the stream's events up to
  * d->last in order. A snapshot is ignored if it cannot be decoded, if its last
- * event is missing, or if other code wrote it. There is one exception: a
- * snapshot of other code is used, with a warning, if some of its events were
- * deleted. Snapshots derived from it count as other code too.
+ * event is missing, or if another version of `initial`, `apply` or their
+ * dependencies ("other code") wrote it. There is one exception: a snapshot of
+ * other code is used, with a warning, if some of its events were deleted.
+ * Snapshots derived from it count as other code too.
  *
  * Example: A-7 has events 0 to 99 and a snapshot at 59. The read starts at 59,
  * to prove that this event exists, and applies 60 to 99. If a restore has cut
  * the stream back to 49, the load starts again at 0. Trusting the snapshot
  * would count ten deposits that no longer exist.
  *
- * With `closes`, applying stops at a missing event. That is an error in an open
- * stream, and normal in a closed one, which may have been archived.
+ * If the aggregate can close its streams (`closes`), applying stops at a
+ * missing event. That is an error in an open stream, and normal in a closed
+ * one, which may have been archived. Other aggregates ignore gaps.
  */
 #include "model/aggregate/aggregate_parts.h"
 

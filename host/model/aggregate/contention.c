@@ -1,6 +1,7 @@
 /*
  * Repeating a transaction after a conflict shows which streams have grown. A
  * "turn" is a lock that excludes other consumers' dispatching transactions.
+ * Each stream has a note with its "heat": CALM, SHARED, HOT or EXCLUDED.
  *
  * Invariant: a stream's heat only rises, until it expires after CONTENTION_US.
  * Heat selects locks and buffering, but the append still checks the stream, so
@@ -8,11 +9,11 @@
  *
  * Example: on PostgreSQL, a batch reads stock S-1 at sequence number 7, and
  * conflicts. Its repetition takes a turn and finds 8, so S-1 is SHARED: turns
- * continue while it is used. That batch conflicts too, and the third finds 9.
- * The writer evidently takes no turns, so S-1 is HOT: in each transaction, its
- * commands bypass the buffer until one has appended, which locks the stream.
- * Otherwise a busy HTTP client could defeat every batch. Other streams stay
- * CALM.
+ * continue while it is used, for at most CONTENTION_US after the last conflict.
+ * That batch conflicts too, and the third finds 9. The writer evidently takes
+ * no turns, so S-1 is HOT: in each transaction, its commands bypass the buffer
+ * until one has appended, which locks the stream. Otherwise a busy HTTP client
+ * could defeat every batch. Other streams stay CALM.
  *
  * EXCLUDED marks a stream that is too long to buffer.
  */

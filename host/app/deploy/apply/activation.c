@@ -7,7 +7,8 @@
  *
  * Invariant: all of this commits together, so no other host commits a batch of
  * the former version afterwards. The deploying host's workers may finish their
- * batches, unless the key or a projection's types change.
+ * batches, but read no newer events (host_hold_mark). They too are fenced if
+ * the key or a projection's types change, or if a type moves.
  *
  * Example: release 2 adds Refunded to `mail`, which is at 100. A host of
  * release 1 then reads up to 120, and ignores a Refunded at 110. Its batch
@@ -15,8 +16,8 @@
  * refund.
  *
  * The former scripts may continue in two cases: the declaration cannot run yet
- * (choose_version), or a dependency of its key has changed while the partitions
- * are at different positions (`uneven`).
+ * (choose_version), or code or a setting that its key function uses has changed
+ * while the partitions are at different positions (`uneven`).
  */
 #include "app/deploy/apply/activation.h"
 

@@ -1,14 +1,16 @@
 /*
  * An event type moves from one consumer, the giver, to another, the taker. This
- * file corrects the taker's checkpoints with rows for single events. It copies
- * the giver's failed and waiting messages, and then scans the positions on
- * which the two can disagree. Each key of an event (a unit) is judged
- * separately.
+ * file adds rows for the events that the taker's checkpoints would lose or
+ * repeat. It copies the giver's failed and waiting messages, and then scans the
+ * positions on which the two can disagree. Each key of an event (a unit) is
+ * judged separately.
  *
  * Invariant: the taker gets each moved event that the giver has not applied,
  * and repeats none that it has. An event becomes a dead letter, for an operator
- * to decide, if a paused giver has not read it, or if only a key function of
- * other scripts could determine whether it was applied.
+ * to decide, if a paused giver has not read it, or if only some of the giver's
+ * partitions have passed it and its key there is unknown. If an earlier
+ * deployment dropped the type, the taker normally gets no backlog (see
+ * move.owed).
  *
  * Example: the taker continues after 50. The giver's partition 0 is at 30, and
  * its partition 1 at 70. Paid at 40 in partition 0 would be lost, so it becomes

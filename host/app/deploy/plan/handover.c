@@ -1,9 +1,9 @@
 /*
  * A consumer has one checkpoint per source and partition for all its event
  * types. When it (the taker) gains a type from another consumer (the giver),
- * that checkpoint must express the progress of both. Each progress is a "cut",
- * and place() searches for a position that fits all cuts. Nothing is
- * written here.
+ * that checkpoint must express the progress of both. A "cut" is a set of types
+ * and the position up to which they are applied. place() searches for a
+ * checkpoint that fits all cuts. Nothing is written here.
  *
  * Invariant: a checkpoint fits only if no event that is still to be applied
  * lies at or below it, and no applied event lies above it.
@@ -13,9 +13,10 @@
  * would lose the payment, and 70 would repeat the shipment, so `mail` gets 79.
  * With another Shipped at 85, no checkpoint fits.
  *
- * The lag is then an obstacle, which the deployed scripts must remove by
- * catching up. Where allow_transfer() permits it, as in a rollback,
- * app/deploy/apply/transfer.c hands the events over one by one instead.
+ * The lag is then an obstacle: it refuses the deployment, or halts a new taker,
+ * until the deployed scripts catch up. Where allow_transfer() permits it, as in
+ * a rollback, app/deploy/apply/transfer.c hands the events over one by one
+ * instead.
  */
 #include "app/deploy/plan/handover.h"
 

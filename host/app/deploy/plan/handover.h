@@ -9,6 +9,7 @@
 #include "app/deploy/facts/moves.h"
 #include "app/deploy/facts/progress.h"
 
+/** In rising priority; only the highest is reported. */
 enum obstacle {
     OBSTACLE_NONE,
     OBSTACLE_REPEATS,
