@@ -310,14 +310,15 @@ static enum status drop_all(struct consumer *c, int64_t epoch,
                                         .limit = SIZE(REBUILD_SWEEP_ROWS)};
     enum status status = STATUS_OK;
     bool more = c->applier.ops->sweep != NULL;
+    struct buffer after = BUFFER_EMPTY;
 
-    buffer_clear(&c->replay.swept);
     while (status == STATUS_OK && more) {
         status = c->applier.ops->sweep(c->applier.self, c->env->db, &stale,
-                                       &c->replay.swept, &more, diag);
+                                       &after, &more, diag);
         if (status == STATUS_OK)
             status = db_flush(c->env->db, NULL, diag);
     }
+    buffer_free(&after);
     return status;
 }
 

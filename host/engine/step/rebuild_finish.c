@@ -4,7 +4,7 @@
  *
  * Invariant: nothing is deleted until the stored checkpoints of all sources and
  * partitions have reached the end of this replay. Each batch checks that with
- * all checkpoints locked.
+ * all checkpoints locked. `replay.swept` advances only after a batch commits.
  *
  * Example: a replay in epoch 2 ends at 900. One worker is there, and waits for
  * another at 640. Deleting now would remove A-7, whose first event is at 700,
@@ -41,7 +41,8 @@ static enum status all_have_read(const struct consumer *c,
     return status;
 }
 
-static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
+static enum status sweep(struct consumer *c, struct buffer *after, bool *more,
+                         struct diag *diag)
 {
     struct applier_stale stale = {
         .epoch = c->row.epoch,
@@ -59,15 +60,15 @@ static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
         stale.held_by = c->row.id;
         stale.source = c->sources.count > 1 ? NULL : c->source;
     }
-    return c->applier.ops->sweep(c->applier.self, c->env->db, &stale,
-                                 &c->replay.swept, more, diag);
+    return c->applier.ops->sweep(c->applier.self, c->env->db, &stale, after,
+                                 more, diag);
 }
 
 /* Deletes one batch of old read models, or ends the replay. Locking all
  * partitions excludes running batches, and serializes the processes that reach
  * the end together. */
-static enum status finish(struct consumer *c, bool *read, bool *more,
-                          struct diag *diag)
+static enum status finish(struct consumer *c, struct buffer *after, bool *read,
+                          bool *more, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
@@ -85,7 +86,7 @@ static enum status finish(struct consumer *c, bool *read, bool *more,
         return status;
     /* Another process may have skipped a gap. */
     c->replay.incomplete = replay.incomplete;
-    status = sweep(c, more, diag);
+    status = sweep(c, after, more, diag);
     if (status == STATUS_OK && !*more &&
         fingerprint_was_replaced(registry_fingerprint(&c->row)))
         status = compaction_expire_tombstones(env->db, env->names, c->name.name,
@@ -132,16 +133,23 @@ static enum status await_others(struct consumer *c, bool *read,
 static enum status finish_step(struct consumer *c, bool *more,
                                struct diag *diag)
 {
+    struct buffer after = BUFFER_EMPTY;
     bool read = false;
     enum status status = db_begin(c->env->db, diag);
 
     if (status != STATUS_OK)
         return status;
-    status = finish(c, &read, more, diag);
+    buffer_append_text(&after, buffer_text(&c->replay.swept));
+    status = finish(c, &after, &read, more, diag);
     if (status == STATUS_OK && read)
         status = db_commit(c->env->db, NULL, diag);
     db_rollback(c->env->db);
     c->applier.ops->end(c->applier.self);
+    if (status == STATUS_OK) {
+        buffer_clear(&c->replay.swept);
+        buffer_append_text(&c->replay.swept, buffer_text(&after));
+    }
+    buffer_free(&after);
     if (status != STATUS_OK)
         return status;
     if (!read) {

@@ -125,12 +125,16 @@ static enum status decide(struct db *db, const struct retention_policy *policy,
 static enum status sweep(struct db *db, struct retention *retention,
                          struct retention_report *report, struct diag *diag)
 {
-    enum status status = db_execute(
-        db,
-        SQL(RETENTION_DELETE, db_integer(retention->swept),
-            db_integer(report->start), db_integer(SIZE(RETENTION_BATCH))),
-        &report->deleted, diag);
+    enum status status = db_begin(db, diag);
 
+    if (status != STATUS_OK)
+        return status;
+    status = db_execute(db,
+                        SQL(RETENTION_DELETE, db_integer(retention->swept),
+                            db_integer(report->start),
+                            db_integer(SIZE(RETENTION_BATCH))),
+                        &report->deleted, diag);
+    status = db_end(db, status, diag);
     if (status != STATUS_OK)
         return status;
     if (report->deleted < SIZE(RETENTION_BATCH))
@@ -156,8 +160,5 @@ enum status retention_step(struct db *db, const struct retention_policy *policy,
         db, decide(db, policy, now_us, counted, retention, report, diag), diag);
     if (status != STATUS_OK || retention->swept >= report->start)
         return status;
-    status = db_begin(db, diag);
-    if (status != STATUS_OK)
-        return status;
-    return db_end(db, sweep(db, retention, report, diag), diag);
+    return sweep(db, retention, report, diag);
 }
