@@ -24,6 +24,7 @@
 #include "engine/step/fire.h"
 #include "engine/step/fire_schedule.h"
 #include "engine/step/narrow.h"
+#include "store/source/source.h"
 
 /* Minimum interval between saves of progress past irrelevant messages. */
 #define SAVE_EVERY_US (60 * CLOCK_SECOND)
@@ -103,6 +104,11 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     copy_positions(&c->checkpoints.reached, &c->checkpoints.stored);
+    /* A row may have been corrected before a start, rebuild, seek or resume.
+     * Other reloads keep the rows, which the source's consumers share. */
+    if (c->live.loaded_at == 0 || c->row.epoch != lock.epoch ||
+        c->row.state != lock.state)
+        source_forget_rows(c->topic);
     c->row.state = lock.state;
     c->row.halt_reason = lock.halt_reason;
     c->row.epoch = lock.epoch;

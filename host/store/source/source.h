@@ -124,6 +124,8 @@ void source_ask(struct source *source, int64_t checkpoint);
  * page is read in the background. True for a topic that is not a source. */
 bool source_is_ready(struct topic *topic, const struct event_filter *filter,
                      const struct event_range *range);
+/** Drops the cached rows. Does nothing for a topic that is not a source. */
+void source_forget_rows(struct topic *topic);
 /** Whether source_is_ready returned false since the last news was taken. */
 bool source_is_awaited(const struct source *source);
 

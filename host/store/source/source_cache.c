@@ -29,7 +29,8 @@ void source_cache_remove(struct source_cache *cache, struct source_feed *feed,
     *entry = cache->list[--cache->count];
 }
 
-static void remove_all(struct source_cache *cache, struct source_feed *feed)
+void source_cache_drop_chunks(struct source_cache *cache,
+                              struct source_feed *feed)
 {
     while (cache->count > 0)
         source_cache_remove(cache, feed, cache->list);
@@ -57,7 +58,7 @@ void source_cache_widen(struct source_cache *cache, struct source_feed *feed,
                                                    filter->types[i]);
     }
     if (cache->all_types || cache->ntypes > before)
-        remove_all(cache, feed);
+        source_cache_drop_chunks(cache, feed);
 }
 
 /* Notices the reads that have ended, and adapts the size of the next ones. */
@@ -170,7 +171,7 @@ void source_cache_expire(struct source_cache *cache, struct source_feed *feed,
 
 void source_cache_clear(struct source_cache *cache, struct source_feed *feed)
 {
-    remove_all(cache, feed);
+    source_cache_drop_chunks(cache, feed);
     arena_free(&cache->arena);
     *cache = (struct source_cache){.count = 0};
 }

@@ -52,6 +52,9 @@ void source_cache_expire(struct source_cache *cache, struct source_feed *feed,
                          int64_t before);
 void source_cache_remove(struct source_cache *cache, struct source_feed *feed,
                          struct source_cached *entry);
+/** Drops all chunks, including unfinished ones. */
+void source_cache_drop_chunks(struct source_cache *cache,
+                              struct source_feed *feed);
 /** Drops all chunks and types. */
 void source_cache_clear(struct source_cache *cache, struct source_feed *feed);
 

@@ -374,3 +374,11 @@ bool source_is_ready(struct topic *topic, const struct event_filter *filter,
     s->awaited |= entry == NULL || !entry->done;
     return entry != NULL && entry->done;
 }
+
+void source_forget_rows(struct topic *topic)
+{
+    struct source *s = source_of(topic);
+
+    if (s != NULL)
+        source_cache_drop_chunks(&s->cache, s->feed);
+}
