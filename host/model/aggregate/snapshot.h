@@ -1,7 +1,9 @@
 /*
  * Snapshot -- an aggregate's stored state as of one event, so that loading need
- * not start at the first event. Snapshots only save time and never change a
- * result. Only snapshots of the declared version are read.
+ * not start at the first event. While a stream has all its events, snapshots
+ * only save time. If events were deleted, a snapshot stands in for them, even
+ * one that other code wrote; see aggregate_load.c. Only snapshots of the
+ * declared version are read.
  */
 #ifndef HOST_MODEL_AGGREGATE_SNAPSHOT_H
 #define HOST_MODEL_AGGREGATE_SNAPSHOT_H
