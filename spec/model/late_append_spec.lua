@@ -115,6 +115,38 @@ dialect.each(function(database)
 
   if database.name ~= "postgres" and database.name ~= "mysql" then return end
 
+  -- Runs a host, and calls `meanwhile` while the answer that contains "LastSeen" is stalled.
+  local function run_around(app, meanwhile)
+    local stalling = proxy.start(app, { stall = "LastSeen" })
+    local host = app:start("run", "--until-idle", "--database", stalling.url)
+    process.wait_until(function()
+      return process.read_file(("/proc/%d/stat"):format(stalling.process.pid)):find "%) T"
+    end, 60, "the stalled answer")
+    meanwhile()
+    stalling.process:signal "CONT"
+    return host:wait(60)
+  end
+
+  for case, otherwise in pairs {
+    ["writes only to another stream"] = 'return m.event("Added", {}, { aggregate_id = "stale" })',
+    ["is rejected, which fails its handler"] = 'return m.reject "stale"',
+    ["raises an error"] = 'error "stale"',
+  } do
+    it("a stream that was read ahead is checked if its command " .. case .. " #wide", function()
+      local app = application.new { database = database, config = "partitions = 1" }
+      finally(function() app:close() end)
+      app:write("handlers/work.lua", (SCRIPT:gsub("not asked.fails", "ok"):gsub('return m.reject "no"',
+        'if state.n == 2 then return m.event("Added", {}, { aggregate_id = "fresh" }) end ' .. otherwise)
+        :gsub("refuse = function%(%)", "give = function(state)")))
+      local added = { aggregate_id = "b", type = "Added", payload = '{"note":"LastSeen"}' }
+      app:append { added, { aggregate_id = "ask", type = "Asked", payload = '{"command":"add","id":"a"}' },
+        { aggregate_id = "ask", type = "Asked", payload = '{"command":"give","id":"b"}' } }
+      run_around(app, function() app:append { added } end)
+      assert.same({ { aggregate_id = "fresh" } },
+        app.db:query "SELECT aggregate_id FROM EVENT_STORE WHERE aggregate_id IN ('fresh', 'stale')")
+    end)
+  end
+
   it("a queued append takes no sequence number that a deletion has freed #wide", function()
     local app = application.new { database = database, config = "partitions = 1" }
     finally(function() app:close() end)
@@ -122,15 +154,10 @@ dialect.each(function(database)
     local added = { aggregate_id = "a", type = "Added", payload = '{"note":"LastSeen"}' }
     local asked = { aggregate_id = "ask", type = "Asked", payload = '{"command":"add","id":"a"}' }
     app:append { added, asked, asked }
-    local stalling = proxy.start(app, { stall = "LastSeen" })
-    local host = app:start("run", "--until-idle", "--database", stalling.url)
-    process.wait_until(function()
-      return process.read_file(("/proc/%d/stat"):format(stalling.process.pid)):find "%) T"
-    end, 60, "the stalled answer")
-    app:append { added, added, added }
-    app.db:execute "DELETE FROM EVENT_STORE WHERE aggregate_id = 'a' AND sequence_no IN (1, 2)"
-    stalling.process:signal "CONT"
-    assert.matches("applied 2 messages", host:wait(60).err)
+    assert.matches("applied 2 messages", run_around(app, function()
+      app:append { added, added, added }
+      app.db:execute "DELETE FROM EVENT_STORE WHERE aggregate_id = 'a' AND sequence_no IN (1, 2)"
+    end).err)
     assert.equal(2, app:count "EVENT_STORE WHERE aggregate_id = 'a' AND sequence_no > 3")
   end)
 end)

@@ -11,9 +11,10 @@
  * append expects 4. If another writer has added an event, the whole transaction
  * conflicts and is repeated.
  *
- * A stream that was read ahead and gave only rejections has no append to check
- * it, so `verify` reads its end again. Otherwise a withdrawal could be rejected
- * although a deposit had committed before it was dispatched.
+ * A stream that was read ahead has no append to check it if its commands were
+ * rejected, failed, were undone or wrote only to other streams, so `verify`
+ * reads its end again. Otherwise a withdrawal could be rejected although a
+ * deposit had committed before it was dispatched.
  */
 #include "model/aggregate/dispatch_buffer.h"
 
@@ -43,6 +44,7 @@ struct buffered_command {
     size_t nevents; /* of the stream before the command */
     struct snapshot snapshot;
     bool current; /* see dispatch_buffer_note_current */
+    bool undone;  /* writes nothing, but its handler saw the result */
 };
 
 void dispatch_buffer_free(struct dispatch_buffer *b)
@@ -368,15 +370,21 @@ static enum status can_wait(struct dispatch_buffer *b, const struct dispatch *d,
     return status;
 }
 
+static void list_command(struct dispatch_buffer *b, struct buffered_stream *s,
+                         struct dispatch *d, bool undone)
+{
+    b->commands = arena_grow(&d->aggregates->arena, b->commands, b->count,
+                             sizeof(*b->commands));
+    b->commands[b->count++] = (struct buffered_command){
+        d, s, s->events.count, s->snapshot, false, undone};
+}
+
 static void remember(struct dispatch_buffer *b, struct buffered_stream *s,
                      struct dispatch *d)
 {
     struct arena *arena = &d->aggregates->arena;
 
-    b->commands = arena_grow(arena, b->commands, b->count,
-                             sizeof(*b->commands));
-    b->commands[b->count++] = (struct buffered_command){d, s, s->events.count,
-                                                        s->snapshot, false};
+    list_command(b, s, d, false);
     if (d->snapshot.found)
         s->snapshot = d->snapshot;
     for (size_t i = 0; i < d->decision.count; i++) {
@@ -488,6 +496,8 @@ enum status dispatch_buffer_add(struct dispatch_buffer *b, struct aggregates *a,
     *outcome = *d->outcome;
     if (!*taken)
         *failure = (struct failure){.permanent = false};
+    if (*taken && status == STATUS_FAILED)
+        list_command(b, s, d, true);
     if (!*taken || status != STATUS_OK)
         return *taken ? status : STATUS_OK;
     status = can_wait(b, d, taken, diag);
@@ -546,9 +556,10 @@ void dispatch_buffer_note_current(struct dispatch_buffer *b)
 
 void dispatch_buffer_undo(struct dispatch_buffer *b, size_t count)
 {
-    while (b->count > count && b->count > b->written) {
-        const struct buffered_command *c = &b->commands[--b->count];
+    for (size_t i = b->count; i > count && i > b->written; i--) {
+        struct buffered_command *c = &b->commands[i - 1];
 
+        c->undone = true;
         c->stream->events.count = c->nevents;
         c->stream->snapshot = c->snapshot;
     }
@@ -556,8 +567,16 @@ void dispatch_buffer_undo(struct dispatch_buffer *b, size_t count)
 
 /* --- writing -------------------------------------------------------------- */
 
-/* An append checks the end of its stream. This checks the streams that only
- * gave a result, for the aggregate of commands[0]. */
+static bool has_own_event(const struct dispatch *d)
+{
+    for (size_t i = 0; i < d->decision.count; i++)
+        if (d->decision.events[i].expect != APPEND_ANY)
+            return true;
+    return false;
+}
+
+/* A command's own event checks the end of its stream. This checks the other
+ * streams, for the aggregate of commands[0]. */
 static enum status verify(const struct buffered_command *commands, size_t count,
                           struct diag *diag)
 {
@@ -595,6 +614,7 @@ enum status dispatch_buffer_write(struct dispatch_buffer *b, size_t count,
 {
     const struct buffered_command *commands;
     struct dispatch **all;
+    size_t kept = 0;
     enum status status = STATUS_OK;
 
     if (count <= b->written)
@@ -605,16 +625,20 @@ enum status dispatch_buffer_write(struct dispatch_buffer *b, size_t count,
     all = arena_alloc(&commands->dispatch->aggregates->arena,
                       count * sizeof(struct dispatch *));
     for (size_t i = 0; i < count; i++) {
-        all[i] = commands[i].dispatch;
-        *appended |= all[i]->decision.count > 0;
-        commands[i].stream->verified |= all[i]->decision.count > 0;
+        struct dispatch *d = commands[i].dispatch;
+
+        if (commands[i].undone)
+            continue;
+        all[kept++] = d;
+        *appended |= d->decision.count > 0;
+        commands[i].stream->verified |= has_own_event(d);
     }
     /* The append may add to these streams, as second streams. */
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (!commands[i].stream->verified && !commands[i].current)
             status = verify(commands + i, count - i, diag);
-    if (status == STATUS_OK)
-        status = aggregate_write_queue(all, count, false, &b->contention.lost,
+    if (status == STATUS_OK && kept > 0)
+        status = aggregate_write_queue(all, kept, false, &b->contention.lost,
                                        diag);
     if (status == STATUS_REFUSED)
         status = diag->status = STATUS_CONFLICT;

@@ -116,12 +116,14 @@ struct dispatch *dispatch_buffer_last(struct dispatch_buffer *buffer,
  * A result without events then needs no check of the stream's end. */
 void dispatch_buffer_note_current(struct dispatch_buffer *buffer);
 
-/** Removes the unwritten commands after the first `count`. */
+/** Cancels the unwritten commands after the first `count`. They still count,
+ * because the write checks their streams. */
 void dispatch_buffer_undo(struct dispatch_buffer *buffer, size_t count);
 
 /** Writes the first `count` commands, and sets *appended if one has events.
  * If a stream has changed since it was read, this call or the one that sends
- * the queue returns CONFLICT. No failure is attributed to a command. */
+ * the queue returns CONFLICT. No failure is attributed to a command. A stream
+ * is checked only once, so clear the buffer before adding more commands. */
 enum status dispatch_buffer_write(struct dispatch_buffer *buffer, size_t count,
                                   bool *appended, struct diag *diag) MUST_CHECK;
 

@@ -373,7 +373,7 @@ enum status read_ahead_dispatch(struct read_ahead *r,
     handler_sql_note_command(r->sql);
     if (status == STATUS_OK)
         dispatch_buffer_preview(&r->commands, outcome);
-    if (*done && status == STATUS_OK && streams.count > 0)
+    if ((status == STATUS_OK || status == STATUS_FAILED) && streams.count > 0)
         dispatch_buffer_note_current(&r->commands);
     return status;
 }
