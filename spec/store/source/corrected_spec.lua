@@ -22,7 +22,7 @@ dialect.each(function(database)
         app:start "run"
         app:await("A", "1")
         correct()
-        app:ok("rebuild", "seen", table.unpack(flags))
+        app:ok("rebuild", "seen", unpack(flags))
         app:await("A", "2")
       end)
     end
