@@ -7,7 +7,8 @@
 
 /* A row's name has the consumer's id, its epoch and the source. Its value is
  * "AFTER UPTO", then each edge as "KEY COUNT POSITION...", then the type and
- * its exceptions as "LENGTH:TEXT", and optionally "!ATTEMPTS SUSPECT_THROUGH".
+ * its exceptions as "LENGTH:TEXT". Aggregates may follow in that form, after
+ * "=" (only these) or "^" (all others), and then "!ATTEMPTS SUSPECT_THROUGH".
  *
  * Moontide 0.5.0 shares the first kind, and knows only "AFTER UPTO". If it
  * deploys the handler, it drops the edges, and the range becomes inexact. */
@@ -47,22 +48,37 @@ static void parse_edge(char **rest, struct arena *arena,
         edge->at.position[p] = strtoll(*rest, rest, 10);
 }
 
+static const struct text *parse_texts(char **rest, struct arena *arena,
+                                      size_t *count)
+{
+    struct text *list = NULL;
+
+    *count = 0;
+    for (size_t len; (len = parse_count(rest)) > 0; *rest += 1 + len) {
+        list = arena_grow(arena, list, *count, sizeof(*list));
+        list[(*count)++] = text_of(
+            arena_string(arena, (struct text){*rest + 1, len}));
+    }
+    return list;
+}
+
 static struct missed_range parse(const struct state_row *row, bool closed,
                                  struct arena *arena)
 {
     struct missed_range r = {.id = row->key, .type = text_of(row->key)};
-    struct text *types = NULL;
-    size_t count = 0;
+    const struct text *types;
+    size_t count;
     char *rest;
 
     r.after = strtoll(row->value, &rest, 10);
     r.upto = strtoll(rest, &rest, 10);
     parse_edge(&rest, arena, &r.left);
     parse_edge(&rest, arena, &r.returned);
-    for (size_t len; (len = parse_count(&rest)) > 0; rest += 1 + len) {
-        types = arena_grow(arena, types, count, sizeof(*types));
-        types[count++] = text_of(
-            arena_string(arena, (struct text){rest + 1, len}));
+    types = parse_texts(&rest, arena, &count);
+    r.aggregates.except = *rest != '=';
+    if (*rest == '=' || *rest == '^') {
+        rest++;
+        r.aggregates.names = parse_texts(&rest, arena, &r.aggregates.count);
     }
     if (*rest == '!') {
         r.attempts = strtoll(rest + 1, &rest, 10);
@@ -108,6 +124,15 @@ static void write_edge(const struct missed_edge *edge, struct buffer *value)
         buffer_printf(value, " %" PRId64, edge->at.position[p]);
 }
 
+static void write_texts(const struct text *list, size_t count,
+                        struct buffer *value)
+{
+    for (size_t i = 0; i < count; i++) {
+        buffer_printf(value, " %zu:", list[i].len);
+        buffer_append_text(value, list[i]);
+    }
+}
+
 enum status missed_range_put(const struct missed_ranges *all,
                              const struct missed_range *r, struct diag *diag)
 {
@@ -115,18 +140,17 @@ enum status missed_range_put(const struct missed_ranges *all,
     struct buffer value = BUFFER_EMPTY;
     enum status status;
 
-    if (r->after >= r->upto)
+    if (r->after >= r->upto || aggregate_set_is_empty(r->aggregates))
         return missed_range_delete(all, r, diag);
     buffer_printf(&value, "%" PRId64 " %" PRId64, r->after, r->upto);
     if (r->phase != MISSED_INEXACT) {
         write_edge(&r->left, &value);
         write_edge(&r->returned, &value);
-        for (size_t i = 0; i <= r->nexcept; i++) {
-            const struct text type = i == 0 ? r->type : r->except[i - 1];
-
-            buffer_printf(&value, " %zu:", type.len);
-            buffer_append_text(&value, type);
-        }
+        write_texts(&r->type, 1, &value);
+        write_texts(r->except, r->nexcept, &value);
+        if (r->aggregates.count > 0)
+            buffer_append_string(&value, r->aggregates.except ? "^" : "=");
+        write_texts(r->aggregates.names, r->aggregates.count, &value);
     }
     if (closed && r->suspect_through > r->after)
         buffer_printf(&value, "!%" PRId64 " %" PRId64, r->attempts,

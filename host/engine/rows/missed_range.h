@@ -3,14 +3,16 @@
  * type because of a rollback. Ranges are rows of MOONTIDE_STATE. A writer holds
  * the lock of the consumer's checkpoint 0.
  *
- * Invariant: an event was missed if, and only if, it lies after its partition's
- * checkpoint when the handler left, and not after its partition's checkpoint
- * when the handler returned. For example, two partitions are at 10 and 14, and
- * later at 30 and 25. Events 12 and 28 were missed only in the first partition.
+ * Invariant: an event of the range's type and aggregates was missed if, and
+ * only if, it lies after its partition's checkpoint when the handler left, and
+ * not after its partition's checkpoint when the handler returned. For example,
+ * two partitions are at 10 and 14, and later at 30 and 25. Events 12 and 28
+ * were missed only in the first partition.
  */
 #ifndef HOST_ENGINE_ROWS_MISSED_RANGE_H
 #define HOST_ENGINE_ROWS_MISSED_RANGE_H
 
+#include "engine/rows/aggregate_set.h"
 #include "engine/rows/checkpoint.h"
 #include "store/schema/state_table.h"
 
@@ -35,6 +37,7 @@ struct missed_range {
     struct text type; /* ends with NUL; may be "*" */
     const struct text *except; /* the types that "*" leaves out */
     size_t nexcept;
+    struct aggregate_set aggregates; /* all, unless some have moved */
     int64_t after, upto; /* bound the events that have no dead letter yet */
     struct missed_edge left, returned;
     /* Batches that began at `after` and did not commit, and the last position

@@ -167,7 +167,8 @@ static enum status write_page(struct letters *l, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < l->page.count; i++) {
         struct message *m = &l->page.messages[i];
 
-        if (missed_range_covers(l->range, m->type))
+        if (missed_range_covers(l->range, m->type) &&
+            aggregate_set_has(l->range->aggregates, m->aggregate_type))
             status = add_message(l, m, diag);
         if (units_time_is_up(c)) {
             l->range->after = m->position;

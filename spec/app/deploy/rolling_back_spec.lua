@@ -169,6 +169,34 @@ dialect.each(function(database)
       assert.equal(0, seen "late")
     end)
 
+    local function with_taker(options)
+      return ('return { %s, m.listener "d" { start = "now", on = { Refunded = note }, %s } }')
+        :format(PAID:match "^return (.*)", options)
+    end
+
+    it("reserves a type that has moved for only some aggregates", function()
+      roll_out(BOTH, with_taker 'aggregates = { "invoice" }')
+      start "old"
+      append("Refunded", "Paid")
+      app:append { { aggregate_type = "invoice", aggregate_id = "i", type = "Refunded" } }
+      await_seen("Refunded", 1)
+      wait(function() return seen "Paid" > 0 or hosts.new:err():find "waits before position 1," end)
+      assert.equal(0, seen "Paid")
+      stop "new"
+      await_seen("Paid", 8)
+      stop "old"
+      app:ok(on("old", "run", "--until-idle"))
+      assert.equal(9, seen "Refunded")
+    end)
+
+    it("reserves no type that has moved for all aggregates #slow", function()
+      roll_out(BOTH, with_taker "")
+      start "old"
+      append("Refunded", "Paid")
+      await_seen("Paid", 8)
+      await_seen("Refunded", 8)
+    end)
+
     it("is named by status as the cause of such a wait #slow", function()
       roll_out(BOTH, PAID)
       start "old"

@@ -203,7 +203,7 @@ enum status adoption_try(struct application *app, const struct declaration *d,
     if (status == STATUS_OK && fits(&known, &activation, abandoned)) {
         /* Only a deployment changes both sides of a move at once. */
         status = activations_find_moves(&known, &moves, diag);
-        if (status == STATUS_OK && !moves_involve(&moves, d->name, TEXT_NONE))
+        if (status == STATUS_OK && !moves_involve(&moves, d->name))
             status = adopt(&deployment, &activation, abandoned, &outcome, diag);
     }
     activations_free(&known);

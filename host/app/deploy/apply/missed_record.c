@@ -13,8 +13,10 @@
  * Without the fence, the worker could save 30, and the second refund would be
  * lost.
  *
- * A range follows its type to another consumer. If a handler may have run while
- * the range was open, it becomes only a warning (MISSED_INEXACT).
+ * A range leaves out the aggregates that another consumer takes in the
+ * rollback. If one takes them later, their part of the range follows. If a
+ * handler may have run while the range was open, it becomes only a warning
+ * (MISSED_INEXACT).
  */
 #include "app/deploy/apply/missed_record.h"
 
@@ -94,12 +96,15 @@ static enum status open_range(struct reader *r, const struct moves *m,
     struct missed_range range = {
         .phase = MISSED_OPEN,
         .type = type,
+        .aggregates = dropped_types_aggregates(m, p, type, r->ranges.source),
         .after = checkpoints_lowest(&r->progress.checkpoints),
         .upto = MISSED_NO_END,
         .left = {dropped_types_former_key(&p->former),
                  r->progress.checkpoints}};
     enum status status;
 
+    if (aggregate_set_is_empty(range.aggregates))
+        return STATUS_OK;
     for (size_t i = 0; i < r->ranges.count; i++)
         if (r->ranges.list[i].phase == MISSED_OPEN &&
             missed_range_covers(&r->ranges.list[i], type))
@@ -115,15 +120,35 @@ static enum status open_range(struct reader *r, const struct moves *m,
     return status == STATUS_OK ? fence(r, diag) : status;
 }
 
+static struct aggregate_set moved_part(const struct moves *m,
+                                       const struct move *move,
+                                       const struct missed_range *range,
+                                       const char *source)
+{
+    return aggregate_set_both(range->aggregates,
+                              moves_aggregates(m, move, source), m->arena);
+}
+
 /* Whether a handler may have run although the range is open. An earlier program
  * can have deployed it, or another consumer has had the type. */
 static bool is_outdated(const struct moves *m, const struct party *p,
-                        const struct missed_range *range)
+                        const struct missed_range *range, const char *source)
 {
-    for (size_t i = 0; i < m->count; i++)
-        if (m->list[i].to == p && m->list[i].earlier == NULL &&
-            text_equal(m->list[i].type, range->type))
+    for (size_t i = 0; i < m->count; i++) {
+        const struct move *move = &m->list[i];
+        /* After a partial move, a further taker inherits no range. It may have
+         * used "*", or dropped the type again. */
+        const bool had_type = range->aggregates.count > 0
+                                  ? missed_range_covers(range, move->type) ||
+                                        text_equal(move->type,
+                                                   DECLARATION_ANY_TYPE)
+                                  : move->earlier == NULL &&
+                                        text_equal(move->type, range->type);
+
+        if (move->to == p && move->from != p && had_type &&
+            !aggregate_set_is_empty(moved_part(m, move, range, source)))
             return true;
+    }
     return p->former.known ? dropped_types_was_read(&p->former, range->type)
                            : p->former.owner.role != OWNER_ANY;
 }
@@ -141,14 +166,19 @@ static enum status open_source(struct reader *r, const struct moves *m,
             r->activations->deployment->accept)
             status = missed_range_delete(&r->ranges, range, diag);
         else if (range->phase == MISSED_OPEN && changes &&
-                 is_outdated(m, p, range))
+                 is_outdated(m, p, range, r->ranges.source))
             status = end_as_warning(r, range, diag);
     }
     if (!changes || !dropped_types_by_rollback(&m->release, &p->former))
         return status;
     for (size_t i = 0; status == STATUS_OK && i < p->former.ntypes; i++)
-        if (dropped_types_include(m, p, p->former.types[i]))
-            status = open_range(r, m, p, p->former.types[i], diag);
+        status = open_range(r, m, p, p->former.types[i], diag);
+    /* The range of "*" leaves out the moved types, even partly moved ones. */
+    for (size_t i = 0; status == STATUS_OK && i < m->count; i++)
+        if (m->list[i].from == p && m->list[i].earlier == NULL)
+            status = open_range(
+                r, m, p, text_of(arena_string(m->arena, m->list[i].type)),
+                diag);
     return status;
 }
 
@@ -185,6 +215,18 @@ enum status missed_record_open(struct activations *all, const struct moves *m,
 
 /* --- closing -------------------------------------------------------------- */
 
+static enum status put_new(const struct reader *r, struct missed_range range,
+                           struct diag *diag)
+{
+    struct application *app = r->progress.app;
+    const struct uuid uuid = uuid_v7(&app->ids, clock_now(&app->clock));
+    char id[UUID_TEXT_LEN + 1];
+
+    uuid_format(&uuid, id);
+    range.id = id;
+    return missed_range_put(&r->ranges, &range, diag);
+}
+
 /* Stores the range as a closed one of the consumer that has the handler. */
 static enum status add_closed(const struct reader *to,
                               struct missed_range range, struct diag *diag)
@@ -192,9 +234,6 @@ static enum status add_closed(const struct reader *to,
     const struct text special[] = {TEXT_LITERAL(MESSAGE_FORGOTTEN),
                                    TEXT_LITERAL(MESSAGE_CLOSED)};
     const struct declaration *d = to->progress.d;
-    struct application *app = to->progress.app;
-    const struct uuid uuid = uuid_v7(&app->ids, clock_now(&app->clock));
-    char id[UUID_TEXT_LEN + 1];
     enum status status;
 
     /* An acting owner also awaits deadlines, which are not events. */
@@ -208,24 +247,23 @@ static enum status add_closed(const struct reader *to,
                                               to->progress.checkpoints};
     if (range.upto > checkpoints_highest(&to->progress.checkpoints))
         range.upto = checkpoints_highest(&to->progress.checkpoints);
-    uuid_format(&uuid, id);
-    range.id = id;
     range.phase = MISSED_CLOSED;
-    status = missed_range_put(&to->ranges, &range, diag);
+    status = put_new(to, range, diag);
     return status == STATUS_OK ? fence(to, diag) : status;
 }
 
-/* Takes the events of one type out of a range of `from`, and gives them to
- * `to`, which may be the same consumer. */
+/* Takes the events of one type out of a range of `from`, and gives those of
+ * `aggregates` to `to`, which may be the same consumer. */
 static enum status give(const struct reader *from, struct missed_range *range,
-                        struct text type, const struct reader *to,
-                        struct diag *diag)
+                        struct text type, struct aggregate_set aggregates,
+                        const struct reader *to, struct diag *diag)
 {
     struct missed_range part = *range;
     enum status status;
 
     if (range->phase == MISSED_INEXACT || !missed_range_covers(range, type))
         return STATUS_OK;
+    part.aggregates = aggregates;
     if (text_equal(type, range->type)) {
         status = missed_range_delete(&from->ranges, range, diag);
     } else {
@@ -252,10 +290,10 @@ static enum status close_range(const struct reader *r,
                    : STATUS_OK;
     if (type_change_handles(d, range->type))
         return range->phase == MISSED_OPEN
-                   ? give(r, range, range->type, r, diag)
+                   ? give(r, range, range->type, range->aggregates, r, diag)
                    : end_as_warning(r, range, diag);
     for (size_t i = 0; status == STATUS_OK && i < d->nstored; i++)
-        status = give(r, range, d->stored[i], r, diag);
+        status = give(r, range, d->stored[i], range->aggregates, r, diag);
     return status;
 }
 
@@ -305,7 +343,7 @@ static bool is_partial(const struct moves *m, const struct move *move,
 }
 
 /* The missed events of a type follow it to another consumer. Those of the
- * aggregates that it does not take remain as a warning. */
+ * aggregates that it does not take remain with the giver. */
 static enum status follow_move(struct activations *all, const struct moves *m,
                                const struct move *move, size_t source,
                                struct diag *diag)
@@ -326,14 +364,18 @@ static enum status follow_move(struct activations *all, const struct moves *m,
         status = begin_now(&to, &from.progress, diag);
     for (size_t i = 0; status == STATUS_OK && i < from.ranges.count; i++) {
         struct missed_range rest = from.ranges.list[i];
+        const struct aggregate_set moved = moved_part(m, move, &rest,
+                                                      d->source);
 
-        if (rest.phase == MISSED_INEXACT ||
+        if (rest.phase == MISSED_INEXACT || aggregate_set_is_empty(moved) ||
             !missed_range_covers(&rest, move->type))
             continue;
         rest.type = text_of(arena_string(m->arena, move->type));
-        status = give(&from, &from.ranges.list[i], move->type, &to, diag);
+        rest.aggregates = aggregate_set_minus(rest.aggregates, moved, m->arena);
+        status = give(&from, &from.ranges.list[i], move->type, moved, &to,
+                      diag);
         if (status == STATUS_OK && is_partial(m, move, d->source))
-            status = end_as_warning(&from, &rest, diag);
+            status = put_new(&from, rest, diag);
     }
     return status;
 }

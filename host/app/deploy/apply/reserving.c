@@ -12,7 +12,8 @@
  * of release 1 starts, and reserves Refunded after 100. Release 2 stops before
  * the refund at 105, which it would otherwise pass, and release 1 applies it
  * after the rollback. If release 2 had moved the handler to `billing`, the type
- * would not be reserved, because `billing` applies those events.
+ * would not be reserved, because `billing` applies those events. If `billing`
+ * had taken only some aggregates or sources, the whole type would be reserved.
  */
 #include "app/deploy/apply/reserving.h"
 
@@ -99,6 +100,17 @@ static enum status will_continue(struct survey *survey, const struct subject *s,
     return status;
 }
 
+static bool is_fully_moved(const struct moves *m, const struct declaration *d,
+                           struct text type)
+{
+    for (size_t i = 0; i < d->nsources; i++)
+        if (!aggregate_set_is_empty(aggregate_set_both(
+                scope_declared(d, d->sources[i]),
+                moves_unmoved(m, d, type, d->sources[i]), m->arena)))
+            return false;
+    return true;
+}
+
 static enum status choose_types(struct survey *survey, const struct subject *s,
                                 struct owner_awaited *chosen, struct diag *diag)
 {
@@ -114,7 +126,7 @@ static enum status choose_types(struct survey *survey, const struct subject *s,
     if (status == STATUS_OK && added.count > 0)
         status = will_continue(survey, s, &change, &continues, diag);
     for (size_t i = 0; continues && i < added.count; i++)
-        if (!moves_involve(&survey->moves, s->name.name, added.types[i]))
+        if (!is_fully_moved(&survey->moves, change.declaration, added.types[i]))
             types[chosen->count++] = added.types[i];
     return status;
 }

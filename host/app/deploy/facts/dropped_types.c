@@ -11,11 +11,36 @@ bool dropped_types_by_rollback(const struct release *release,
            release_goes_back(release, former->release);
 }
 
+struct aggregate_set dropped_types_aggregates(const struct moves *m,
+                                              const struct party *p,
+                                              struct text type,
+                                              const char *source)
+{
+    struct aggregate_set rest;
+
+    if (type_change_handles(p->d, type) ||
+        !scope_has_source(&p->former.scope, source))
+        return (struct aggregate_set){.count = 0};
+    rest = moves_unmoved(m, p->d, type, source);
+    /* Without a move, the returning handler chooses the aggregates. */
+    if (rest.count == 0)
+        return rest;
+    /* A program before 0.6.0 has stored only a digest of the scope. */
+    return aggregate_set_both(rest,
+                              predecessor_reads_same(&p->former, p->d)
+                                  ? scope_declared(p->d, source)
+                                  : scope_aggregates(&p->former.scope, source),
+                              m->arena);
+}
+
 bool dropped_types_include(const struct moves *m, const struct party *p,
                            struct text type)
 {
-    return !type_change_handles(p->d, type) &&
-           !moves_involve(m, p->d->name, type);
+    for (size_t i = 0; i < p->d->nsources; i++)
+        if (!aggregate_set_is_empty(
+                dropped_types_aggregates(m, p, type, p->d->sources[i])))
+            return true;
+    return false;
 }
 
 bool dropped_types_was_read(const struct predecessor *former, struct text type)

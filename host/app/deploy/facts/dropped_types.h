@@ -11,8 +11,14 @@
 bool dropped_types_by_rollback(const struct release *release,
                                const struct predecessor *former);
 
-/** Whether a declared consumer loses one of its predecessor's types, and no
- * other consumer takes all its events. */
+/** The aggregates for which a declared consumer loses one of its predecessor's
+ * types in the source, and which no other consumer takes. */
+struct aggregate_set dropped_types_aggregates(const struct moves *moves,
+                                              const struct party *party,
+                                              struct text type,
+                                              const char *source);
+
+/** Whether any of its sources has such aggregates. */
 bool dropped_types_include(const struct moves *moves, const struct party *party,
                            struct text type);
 

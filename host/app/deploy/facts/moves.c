@@ -409,16 +409,39 @@ enum status moves_find(struct moves *m, struct diag *diag)
     return status;
 }
 
-bool moves_involve(const struct moves *m, const char *name, struct text type)
+static bool involves(const struct move *move, const char *name)
 {
-    for (size_t i = 0; i < m->count; i++) {
-        const struct move *move = &m->list[i];
+    return strcmp(move->to->d->name, name) == 0 ||
+           (move->earlier == NULL && move->from->d != NULL &&
+            strcmp(move->from->d->name, name) == 0);
+}
 
-        if ((type.data == NULL || text_equal(move->type, type)) &&
-            (strcmp(move->to->d->name, name) == 0 ||
-             (move->earlier == NULL && move->from->d != NULL &&
-              strcmp(move->from->d->name, name) == 0)))
+bool moves_involve(const struct moves *m, const char *name)
+{
+    for (size_t i = 0; i < m->count; i++)
+        if (involves(&m->list[i], name))
             return true;
-    }
     return false;
+}
+
+struct aggregate_set moves_unmoved(const struct moves *m,
+                                   const struct declaration *d,
+                                   struct text type, const char *source)
+{
+    struct aggregate_set rest = {.except = true};
+
+    for (size_t i = 0; i < m->count; i++) {
+        struct move move = m->list[i];
+
+        if (!move.owed || !involves(&move, d->name) ||
+            !(text_equal(move.type, type) ||
+              text_equal(move.type, DECLARATION_ANY_TYPE)))
+            continue;
+        move.type = type;
+        for (size_t s = 0; s < move.to->d->nsources; s++)
+            if (strcmp(move.to->d->sources[s], source) == 0)
+                rest = aggregate_set_minus(
+                    rest, moves_aggregates(m, &move, source), m->arena);
+    }
+    return rest;
 }

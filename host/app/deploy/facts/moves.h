@@ -50,10 +50,15 @@ struct moves {
 
 enum status moves_find(struct moves *moves, struct diag *diag) MUST_CHECK;
 
-/** Whether the declaration of this name gives or takes the type in this
- * deployment. With TEXT_NONE, any type counts. */
-bool moves_involve(const struct moves *moves, const char *name,
-                   struct text type);
+/** Whether the declaration of this name gives or takes any events in this
+ * deployment. */
+bool moves_involve(const struct moves *moves, const char *name);
+
+/** The aggregates whose events of the type the declaration neither gives nor
+ * takes over in the source. */
+struct aggregate_set moves_unmoved(const struct moves *moves,
+                                   const struct declaration *declaration,
+                                   struct text type, const char *source);
 
 /** Whether a consumer with effects waits for a decision about its start. */
 bool moves_is_held(const struct consumer_row *row);

@@ -6,7 +6,7 @@
 #define HOST_APP_DEPLOY_FACTS_PROGRESS_H
 
 #include "app/application.h"
-#include "app/deploy/facts/aggregate_set.h"
+#include "engine/rows/aggregate_set.h"
 #include "engine/rows/checkpoint.h"
 #include "store/topic/event_page.h"
 #include "store/topic/high_water_mark.h"

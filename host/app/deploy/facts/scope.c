@@ -60,3 +60,11 @@ struct aggregate_set scope_aggregates(const struct scope *scope,
         scope->aggregates,
         strcmp(source, TOPIC_EVENT_STORE) == 0 ? scope->naggregates : 0);
 }
+
+struct aggregate_set scope_declared(const struct declaration *d,
+                                    const char *source)
+{
+    return scope_aggregates(&(struct scope){.aggregates = d->aggregates,
+                                            .naggregates = d->naggregates},
+                            source);
+}

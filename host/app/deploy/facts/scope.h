@@ -6,7 +6,7 @@
 #ifndef HOST_APP_DEPLOY_FACTS_SCOPE_H
 #define HOST_APP_DEPLOY_FACTS_SCOPE_H
 
-#include "app/deploy/facts/aggregate_set.h"
+#include "engine/rows/aggregate_set.h"
 #include "model/declaration.h"
 
 #define SCOPE_KEY "scope" /* in the manifest */
@@ -31,5 +31,7 @@ bool scope_has_source(const struct scope *scope, const char *source);
 /** Only the event store is filtered by aggregates. */
 struct aggregate_set scope_aggregates(const struct scope *scope,
                                       const char *source);
+struct aggregate_set scope_declared(const struct declaration *declaration,
+                                    const char *source);
 
 #endif

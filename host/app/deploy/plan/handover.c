@@ -210,6 +210,30 @@ static struct cut kept_aggregates(const struct taker *t,
     return kept;
 }
 
+/* A rollback can also restore handlers that no consumer hands over. Their
+ * unread events, such as reserved ones, are still to be applied. */
+static size_t add_restored(const struct taker *t, const struct declaration *d,
+                           struct cut *cuts)
+{
+    const struct moves *m = t->moves;
+    const struct party *p = t->party;
+    size_t count = 0;
+
+    if (!m->goes_back || p->is_new || !p->former.known)
+        return 0;
+    for (size_t i = 0; i < d->nstored; i++)
+        if (!predecessor_takes(&p->former, d->stored[i]) &&
+            !text_equal(d->stored[i], DECLARATION_ANY_TYPE))
+            cuts[count++] = (struct cut){
+                .types = &d->stored[i],
+                .count = 1,
+                .owed = true,
+                .aggregates = aggregate_set_both(
+                    scope_declared(d, d->source),
+                    moves_unmoved(m, d, d->stored[i], d->source), m->arena)};
+    return count;
+}
+
 /* Lag is an obstacle only if the deployed scripts can be asked to remove it. */
 static enum status allow_transfer(const struct moves *m, struct handover *h,
                                   struct diag *diag)
@@ -302,6 +326,7 @@ static enum status place_all(struct taker *t, const struct handover *list,
                                        ? OBSTACLE_RETURNS
                                        : OBSTACLE_LAGS;
     struct cut *own = cuts + count;
+    const size_t nown = 1 + count + add_restored(t, d, own + 1 + count);
     struct progress to = {.app = t->moves->app,
                           .d = d,
                           .own_key = d->own_key || party->former.own_key};
@@ -319,9 +344,9 @@ static enum status place_all(struct taker *t, const struct handover *list,
                             *at < to.mark.start;
         bool fits = true;
 
-        for (size_t i = 0; i <= count; i++)
+        for (size_t i = 0; i < nown; i++)
             own[i].position = party->is_new ? list->from.mark.mark : *at;
-        status = place(to, p, cuts, 2 * count + 1, &target, &fits, diag);
+        status = place(to, p, cuts, count + nown, &target, &fits, diag);
         for (size_t i = count; i-- > 0;)
             note_misfit(t, &list[i], fits ? OBSTACLE_LAGS : obstacle,
                         missed || !fits);
@@ -337,8 +362,8 @@ static enum status judge_source(struct taker *t, size_t source,
 {
     const struct moves *m = t->moves;
     const size_t first = t->count;
-    struct cut *cuts = arena_alloc(m->arena,
-                                   (2 * m->count + 1) * sizeof(*cuts));
+    struct cut *cuts = arena_alloc(
+        m->arena, (2 * m->count + 1 + t->party->d->nstored) * sizeof(*cuts));
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < m->count; i++)

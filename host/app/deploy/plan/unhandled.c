@@ -93,18 +93,29 @@ static enum status inspect_source(struct plan *plan, const struct party *p,
     struct progress s = {.app = m->app,
                          .d = declaration_source(p->d, source),
                          .own_key = p->former.own_key};
+    const struct aggregate_set declared = scope_declared(p->d, s.d->source);
+    struct aggregate_set searched = declared;
     struct missed_ranges ranges = {m->state, &p->row, s.d->source,
                                    .arena = m->arena};
     enum status status = missed_ranges_read_all(&ranges, diag);
 
+    s.aggregates = &searched;
     if (status == STATUS_OK && ranges.count > 0)
         status = progress_read(&s, p->row.id, m->arena, diag);
-    for (size_t i = 0; status == STATUS_OK && i < ranges.count; i++)
-        status = report_range(plan, &s, &ranges.list[i], title, diag);
+    for (size_t i = 0; status == STATUS_OK && i < ranges.count; i++) {
+        const struct missed_range *r = &ranges.list[i];
+
+        searched = aggregate_set_both(declared, r->aggregates, m->arena);
+        status = report_range(plan, &s, r, title, diag);
+    }
     for (size_t t = 0; status == STATUS_OK && t < p->former.ntypes; t++) {
         int64_t first = INT64_MAX;
 
-        if (!dropped_types_include(m, p, p->former.types[t]))
+        searched = aggregate_set_both(
+            declared,
+            dropped_types_aggregates(m, p, p->former.types[t], s.d->source),
+            m->arena);
+        if (aggregate_set_is_empty(searched))
             continue;
         if (!s.subscribed)
             status = progress_read(&s, p->row.id, m->arena, diag);

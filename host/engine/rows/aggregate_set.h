@@ -1,8 +1,8 @@
 /*
  * Aggregate set -- a set of aggregate types: the listed ones, or all others.
  */
-#ifndef HOST_APP_DEPLOY_FACTS_AGGREGATE_SET_H
-#define HOST_APP_DEPLOY_FACTS_AGGREGATE_SET_H
+#ifndef HOST_ENGINE_ROWS_AGGREGATE_SET_H
+#define HOST_ENGINE_ROWS_AGGREGATE_SET_H
 
 #include "base/arena.h"
 #include "base/text.h"

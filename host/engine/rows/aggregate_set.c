@@ -1,4 +1,4 @@
-#include "app/deploy/facts/aggregate_set.h"
+#include "engine/rows/aggregate_set.h"
 
 struct aggregate_set aggregate_set_of(const struct text *names, size_t count)
 {
