@@ -218,6 +218,10 @@ def jobs(full: bool) -> Iterator[Job]:
     yield wide("model-sources", "", partial(script, "scripts/model --features sources"))
     yield quick("simulate", "", partial(script, "scripts/simulate"),
                 targets=("product", "simulator"))
+    # Their small sizes empty the caches often, which exposes pointers into a cache.
+    yield Job("simulate-asan", "", partial(script, "scripts/simulate --program "
+                                           "build/asan/simulator"), "asan", targets=("simulator",))
+    yield Job("model-asan", "sqlite", partial(model, "sqlite", "asan"), "asan")
     yield wide("every-file", "", specs.every_file_runs)
     yield wide("package", "", partial(package, full), alone=not full)
     for name in ("debian13", "arm64"):

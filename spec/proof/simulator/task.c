@@ -8,6 +8,10 @@
 #include <sys/mman.h>
 #include <ucontext.h>
 
+#ifdef __SANITIZE_ADDRESS__
+#include <sanitizer/common_interface_defs.h>
+#endif
+
 #define STACK_SIZE ((size_t)8 << 20)
 
 struct task {
@@ -78,6 +82,20 @@ static int64_t due_at(const struct task *task)
     return task->wakes_at > thaw ? task->wakes_at : thaw;
 }
 
+/* AddressSanitizer must know the running stack, to forget the frames that a Lua
+ * error unwinds. */
+static void announce_stack(const stack_t *stack)
+{
+#ifdef __SANITIZE_ADDRESS__
+    void *frames;
+
+    __sanitizer_start_switch_fiber(&frames, stack->ss_sp, stack->ss_size);
+    __sanitizer_finish_switch_fiber(frames, NULL, NULL);
+#else
+    (void)stack;
+#endif
+}
+
 static struct task *choose_next(void)
 {
     struct task *next = scheduler.tasks;
@@ -89,6 +107,7 @@ static struct task *choose_next(void)
         abort();
     if (due_at(next) > scheduler.now)
         scheduler.now = due_at(next);
+    announce_stack(&next->context.uc_stack);
     return scheduler.current = next;
 }
 
