@@ -346,10 +346,11 @@ enum status db_query_int64(struct db *db, struct db_statement statement,
 
 /**
  * Queues one statement. The next flush, query, execute, savepoint or commit
- * sends the queue in order. Parameters are copied. Unless `expect` is
- * DB_ANY_ROWS, a different number of affected rows is a CONFLICT and nothing
- * commits. A SELECT affects no rows, but with DB_SEES_EARLIER a host SELECT may
- * expect a number of result rows. `tag` is reported if the statement fails.
+ * sends the queue in order. Parameters are copied, and the text is borrowed
+ * until then. Unless `expect` is DB_ANY_ROWS, a different number of affected
+ * rows is a CONFLICT and nothing commits. A SELECT affects no rows, but with
+ * DB_SEES_EARLIER a host SELECT may expect a number of result rows. `tag` is
+ * reported if the statement fails.
  */
 enum status db_queue(struct db *db, struct db_statement statement,
                      int64_t expect, int64_t tag, struct diag *diag) MUST_CHECK;

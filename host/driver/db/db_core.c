@@ -116,7 +116,7 @@ void db_core_sent(struct db *db, size_t failed, enum status status,
     queue_clear(&db->queue);
 }
 
-enum status db_core_send(struct db *db, enum db_end end, struct diag *diag)
+enum status db_core_send(struct db *db, enum db_ending end, struct diag *diag)
 {
     const struct db_queued *items = db->queue.items;
     size_t count = db->queue.count;

@@ -91,7 +91,7 @@ enum status db_core_clear(struct db *db, struct diag *diag) MUST_CHECK;
  * sent immediately. */
 enum status db_core_prepare(struct db *db, struct diag *diag) MUST_CHECK;
 /** Sends the queue without any checks. */
-enum status db_core_send(struct db *db, enum db_end end,
+enum status db_core_send(struct db *db, enum db_ending end,
                          struct diag *diag) MUST_CHECK;
 /** Empties the queue after it was sent. `failed` is the index of the item that
  * failed, or any larger number. */

@@ -52,7 +52,7 @@ struct db_lead {
     size_t failed; /* set to the index of an item that fails */
 };
 
-enum db_end {
+enum db_ending {
     DB_END_NONE,
     DB_END_COMMIT,
     DB_END_LEAVE, /* send COMMIT without waiting; see `answer` */
@@ -108,7 +108,7 @@ struct db_driver {
      * statement fails the rest is not run and *failed is its index. */
     enum status (*run)(struct db_session *session,
                        const struct db_queued *queue, size_t count,
-                       enum db_end end, size_t *failed, struct diag *diag);
+                       enum db_ending end, size_t *failed, struct diag *diag);
     /** Whether `run` may be called with DB_END_LEAVE now. Optional: if NULL,
      * DB_END_LEAVE is never used. */
     bool (*leaves)(const struct db_session *session);

@@ -5,7 +5,7 @@
  * writes the units that it is given.
  *
  * A unit is one message for one key. Each transaction calls begin, apply for
- * each unit in order, and finish. It calls end after the commit or rollback.
+ * each unit in order, finish, and end.
  */
 #ifndef HOST_ENGINE_CORE_APPLIER_H
 #define HOST_ENGINE_CORE_APPLIER_H
@@ -174,6 +174,8 @@ struct applier_ops {
     int64_t (*earliest)(void *self);
     /** "script:line" of a queued statement by its tag, or "". */
     const char *(*where)(void *self, int64_t tag);
+    /** A group calls it before the commit, so it must not free what the
+     * queue borrows. */
     void (*end)(void *self);
     /** Optional, after end. Frees the memory that the next batch would reuse.
      * The engine then frees the units and their messages. */

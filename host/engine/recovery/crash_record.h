@@ -28,7 +28,7 @@ struct attempt_end {
  * the dead instance lost the partition, the message was applied or skipped, the
  * consumer was rebuilt or unsubscribed, or the attempt is already counted.
  *
- * Uses only db, catalog, names, topics, ids, clock, log and partitions of
+ * Uses only db, names, topics, ids, clock, log and partitions of
  * `env`.
  */
 enum status crash_record_attempt(const struct consumer_env *env,

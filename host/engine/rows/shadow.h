@@ -59,7 +59,7 @@ const char *shadow_phase_word(enum shadow_phase phase);
 /** The length of NAME in NAME@shadow; 0 for any other consumer. */
 size_t shadow_name_stem(const char *consumer);
 
-/** Reads the rebuild's state. The caller sets db, catalog, names and
+/** Reads the rebuild's state. The caller sets db, names and
  * projection. The optional table MOONTIDE_REBUILDS is read only if the second
  * consumer exists. */
 enum status shadow_read(struct shadow *shadow, struct diag *diag) MUST_CHECK;

@@ -20,7 +20,7 @@ struct read_model_topics; /* store/topic/read_model_topic.c */
  * kind of topic. */
 const char *read_model_topic_projection(const char *topic);
 
-/** Catalog and names are borrowed. */
+/** `names` is borrowed. */
 struct read_model_topics *read_model_topics_new(const char *dialect,
                                                 const struct names *names,
                                                 int partitions);

@@ -113,7 +113,7 @@ static enum status begin(struct db_session *session, bool write,
 /* Runs the statements before the first one that the server refuses. */
 static enum status run_allowed(struct db_session *session,
                                const struct db_queued *queue, size_t count,
-                               enum db_end end, size_t *failed,
+                               enum db_ending end, size_t *failed,
                                struct diag *diag)
 {
     for (size_t i = 0; i < count; i++) {
@@ -133,7 +133,7 @@ static enum status run_allowed(struct db_session *session,
 
 static enum status run(struct db_session *session,
                        const struct db_queued *queue, size_t count,
-                       enum db_end end, size_t *failed, struct diag *diag)
+                       enum db_ending end, size_t *failed, struct diag *diag)
 {
     struct call call;
 

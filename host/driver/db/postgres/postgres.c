@@ -187,7 +187,7 @@ static bool roll_back(struct db_session *session, struct diag *why)
 
 static enum status run(struct db_session *session,
                        const struct db_queued *queue, size_t count,
-                       enum db_end end, size_t *failed, struct diag *diag)
+                       enum db_ending end, size_t *failed, struct diag *diag)
 {
     enum status status = STATUS_OK;
 

@@ -376,7 +376,7 @@ enum status postgres_bulk_drain(struct db_session *session, enum status unsent,
 /** Implements the driver's `run`, including DB_END_LEAVE. */
 enum status postgres_bulk_run(struct db_session *session,
                               const struct db_queued *queue, size_t count,
-                              enum db_end end, size_t *failed,
+                              enum db_ending end, size_t *failed,
                               struct diag *diag) MUST_CHECK;
 /** Appends a quoted identifier, folded to lower case as the server folds an
  * unquoted one. PERMANENT for an invalid name. */

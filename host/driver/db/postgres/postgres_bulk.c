@@ -482,7 +482,7 @@ enum status postgres_bulk_lead(struct db_session *session,
 
 enum status postgres_bulk_run(struct db_session *session,
                               const struct db_queued *queue, size_t count,
-                              enum db_end end, size_t *failed,
+                              enum db_ending end, size_t *failed,
                               struct diag *diag)
 {
     enum status status = know_tables(session, queue, count, failed, diag);

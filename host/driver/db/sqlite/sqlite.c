@@ -260,7 +260,7 @@ static enum status commit(struct db_session *session, struct diag *diag)
 
 static enum status run(struct db_session *session,
                        const struct db_queued *queue, size_t count,
-                       enum db_end end, size_t *failed, struct diag *diag)
+                       enum db_ending end, size_t *failed, struct diag *diag)
 {
     enum status status = sqlite_bulk_run(session, queue, count, failed, diag);
 

@@ -107,9 +107,3 @@ enum status dev_change_unsubscribe(struct dev_change *change,
                           NULL, diag);
     return dev_change_run(change, "consumers.unsubscribe", args, NULL, diag);
 }
-
-enum status dev_change_commit(struct dev_change *change, enum status status,
-                              struct diag *diag)
-{
-    return db_end(change->app->db, status, diag);
-}

@@ -57,8 +57,4 @@ enum status dev_change_unsubscribe(struct dev_change *change,
                                    const struct consumer_name *name,
                                    bool *existed, struct diag *diag) MUST_CHECK;
 
-/** Commits if `status` is OK, and rolls back otherwise. */
-enum status dev_change_commit(struct dev_change *change, enum status status,
-                              struct diag *diag) MUST_CHECK;
-
 #endif

@@ -294,7 +294,7 @@ enum status dev_derived_clear(struct dev_change *change, const char *projection,
     }
     buffer_free(&topic);
     event_page_free(&page);
-    return dev_change_commit(change, status, diag);
+    return db_end(change->app->db, status, diag);
 }
 
 static enum status restart(struct derived *w, const char *name,
@@ -335,7 +335,7 @@ static enum status record(struct derived *w, struct diag *diag)
             status = state_table_put(state, DEV_STATE_OWNS, row->name, row->key,
                                      row->value, diag);
     }
-    return dev_change_commit(w->change, status, diag);
+    return db_end(w->change->app->db, status, diag);
 }
 
 enum status dev_derived_discard(struct dev_change *change,

@@ -29,7 +29,7 @@ static enum status subscribe_at(struct dev_change *change,
                             SQL(CHECKPOINT_SEEK, db_string(row.id),
                                 db_string(topic), db_integer(position)),
                             NULL, diag);
-    return dev_change_commit(change, status, diag);
+    return db_end(change->app->db, status, diag);
 }
 
 static enum status skip_to_end(struct dev_change *change,
@@ -69,7 +69,7 @@ static enum status hold(struct dev_change *change, const struct declaration *d,
     if (status == STATUS_OK)
         status = registry_set_state(app->db, &row, CONSUMER_PAUSED, HALT_NONE,
                                     clock_now(&app->clock), diag);
-    return dev_change_commit(change, status, diag);
+    return db_end(change->app->db, status, diag);
 }
 
 static enum status start_source(struct dev_change *change,

@@ -118,7 +118,7 @@ static enum status free_names(struct dev_change *change,
             (projects || !plan_has(plan, CHANGE_RENAMED, d->name)))
             status = former_write(app->db, name, projects ? name : NULL, diag);
     }
-    return dev_change_commit(change, status, diag);
+    return db_end(change->app->db, status, diag);
 }
 
 /* The positions of a real source mean nothing in its empty stand-in. */

@@ -75,8 +75,7 @@ static enum status delete_sagas(struct ids *ids,
             return status;
         status = db_begin(ids->change->app->db, diag);
         if (status == STATUS_OK)
-            status = dev_change_commit(ids->change, delete_page(ids, diag),
-                                       diag);
+            status = db_end(ids->change->app->db, delete_page(ids, diag), diag);
     } while (status == STATUS_OK && ids->count > 0);
     return status;
 }
