@@ -11,10 +11,11 @@
  * append expects 4. If another writer has added an event, the whole transaction
  * conflicts and is repeated.
  *
- * A stream that was read ahead has no append to check it if its commands were
- * rejected, failed, were undone or wrote only to other streams, so `verify`
- * reads its end again. Otherwise a withdrawal could be rejected although a
- * deposit had committed before it was dispatched.
+ * To save queries, a stream can be "read ahead": together with others, before
+ * its command is dispatched. No append checks such a stream if its commands
+ * were rejected, failed, were undone or wrote only to other streams, so
+ * `verify` reads its end again. Otherwise a withdrawal could be rejected
+ * although a deposit had committed before it was dispatched.
  */
 #include "model/aggregate/dispatch_buffer.h"
 
