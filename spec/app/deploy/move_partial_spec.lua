@@ -60,7 +60,29 @@ dialect.each(function(database)
       end)
     end
 
+    it("repeats no unmoved event if the taker lags until the handler returns", function()
+      local old, new = WITHOUT .. on("y", "B C", "order"), WITH .. on("y", "C", "order")
+      t:run(old)
+      t.app:ok("pause", "y")
+      t:apply(new, "C B B:invoice")
+      t:apply(old, "B B:invoice")
+      t.app:ok("resume", "y")
+      assert_recovered(new, 8)
+    end)
+
     if database.name ~= "sqlite" then return end
+
+    it("repeats no dropped event if the rollback hands over the backlog of another type #slow", function()
+      local old, new = 'on("x", "A C"), on("y", "D")', WITH .. 'on("y", "C D")'
+      t:run(old)
+      t.app:ok("pause", "y")
+      t:apply(new, "C B")
+      t.app:ok("resume", "y")
+      t.app:ok("pause", "x")
+      t:run(old)
+      t.app:ok("resume", "x")
+      assert_recovered(new, 0)
+    end)
 
     it("does not report the events that the taker has handled #slow", function()
       roll_back(WITHOUT .. ORDERS, WITH, "B")

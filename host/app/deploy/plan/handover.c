@@ -22,6 +22,7 @@
 
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/plan/undeclared.h"
+#include "engine/rows/missed_range.h"
 #include "engine/rows/undelivered.h"
 
 /* The events of the types are applied up to the position, and none after it. */
@@ -160,6 +161,30 @@ static enum status place(struct progress to, int p, const struct cut *cuts,
         status = progress_find(&to, c->types, c->count, p, *target, c->position,
                                &found, diag);
         *fits &= found > c->position;
+    }
+    return status;
+}
+
+/* The taker applied a type until a rollback dropped it. Clears *fits if going
+ * back from `at` to `target` would repeat it when the handler returns. */
+static enum status check_dropped(struct progress to, int p,
+                                 const struct missed_ranges *ranges, int64_t at,
+                                 int64_t target, bool *fits, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < ranges->count; i++) {
+        const struct missed_range *r = &ranges->list[i];
+        int64_t applied, found;
+
+        if (r->phase != MISSED_OPEN)
+            continue;
+        applied = checkpoints_highest(&r->left.at);
+        applied = applied < at ? applied : at;
+        to.aggregates = &r->aggregates;
+        status = progress_find(&to, &r->type, 1, p, target, applied, &found,
+                               diag);
+        *fits &= found > applied;
     }
     return status;
 }
@@ -330,9 +355,13 @@ static enum status place_all(struct taker *t, const struct handover *list,
     struct progress to = {.app = t->moves->app,
                           .d = d,
                           .own_key = d->own_key || party->former.own_key};
+    struct missed_ranges ranges = {t->moves->state, &party->row, d->source,
+                                   .arena = t->moves->arena};
     enum status status = progress_read(&to, party->row.id, t->moves->arena,
                                        diag);
 
+    if (status == STATUS_OK && !party->is_new)
+        status = missed_ranges_read(&ranges, false, diag);
     own[0] = kept_types(t, d);
     for (size_t i = 0; i < count; i++)
         own[1 + i] = kept_aggregates(t, &list[i], own[0]);
@@ -347,6 +376,8 @@ static enum status place_all(struct taker *t, const struct handover *list,
         for (size_t i = 0; i < nown; i++)
             own[i].position = party->is_new ? list->from.mark.mark : *at;
         status = place(to, p, cuts, count + nown, &target, &fits, diag);
+        if (status == STATUS_OK)
+            status = check_dropped(to, p, &ranges, *at, target, &fits, diag);
         for (size_t i = count; i-- > 0;)
             note_misfit(t, &list[i], fits ? OBSTACLE_LAGS : obstacle,
                         missed || !fits);
