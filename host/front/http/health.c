@@ -22,7 +22,10 @@ static const struct result_type health = RESULT("Health", bool, health_members);
 
 static void answer_ok(struct admin_request *request)
 {
-    admin_answer(request, &(bool){false});
+    /* admin_answer needs an `op`, which /healthz lacks. */
+    result_write(&(struct result){.out = &request->response}, &health,
+                 &(bool){false});
+    request->code = 200;
 }
 
 static enum status note_abandoned(void *arg, struct db_rows *row,

@@ -65,6 +65,15 @@ describe("the HTTP server", function()
     assert.not_matches("s3cret", api.host:err() .. app:ok "check" .. app:ok("check", "--json"))
   end)
 
+  it("answers each health route without a token", function()
+    serve(TOKENS)
+    api.token = nil
+    for _, path in ipairs { "/livez", "/healthz", "/healthz?verbose", "/readyz" } do
+      local response = api:get(path)
+      assert.same({ 200, { status = "ok" } }, { response.code, response.json }, path)
+    end
+  end)
+
   it("refuses a foreign Host, a foreign Origin and form posts without a token", function()
     serve()
     for host, code in pairs { localhost = 200, ["[::1]:80"] = 200, ["other.example"] = 403,
