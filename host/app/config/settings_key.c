@@ -323,7 +323,7 @@ const struct settings_key settings_keys[] = {
      TARGET(test_scratch),
      .fallback = "false",
      .allowed = "true or false",
-     .doc = "whether specs use temporary files in place of the SQLite file in "
+     .doc = "whether specs use temporary files in place of the file in "
             "DATABASE_URL; if not set, they do so when that file exists"},
     {.name = "prepare",
      .kind = SETTINGS_BOOLEAN,
@@ -341,8 +341,8 @@ const struct settings_key settings_keys[] = {
      .kind = SETTINGS_NOTIFY,
      TARGET(notify_url),
      .fallback = "",
-     .allowed = "postgresql://...",
-     .doc = "direct connection for PostgreSQL's notifications, if database is "
+     .allowed = DB_URL_NOTIFY_FORMS,
+     .doc = "direct connection for notifications, if database is "
             "a pooler"},
     {.name = "installation",
      .kind = SETTINGS_OPTIONAL,

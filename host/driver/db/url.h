@@ -19,6 +19,9 @@
 
 /** For internal use: a nameless file that disappears with its connection. */
 #define DB_URL_TEMPORARY "sqlite::temporary:"
+
+/** The URLs of the databases that send notifications. */
+#define DB_URL_NOTIFY_FORMS "postgresql://..."
 /** For messages and help: the forms a URL may take. */
 #define DB_URL_FORMS                                                           \
     "sqlite:PATH, sqlite::memory:, postgresql://..., mysql://..., "            \
