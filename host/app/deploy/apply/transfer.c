@@ -273,7 +273,8 @@ static bool copy_keys(struct transfer *x, const struct units *all,
                 : row->unresolved || !text_equal(one.list->key, row->key))
             continue;
         found = true;
-        (void)map_put(&x->copied, name_of(&one), 0, &added);
+        (void)map_put(&x->copied, arena_copy(&x->arena, name_of(&one)), 0,
+                      &added);
         if (added)
             deliver_row(x, &one, row);
     }
