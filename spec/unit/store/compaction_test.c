@@ -188,6 +188,7 @@ static void the_wait_for_another_writer_is_no_work(void **state)
 
     temp_database_open(&file);
     f->db = file.db;
+    db_use_catalog(f->db, f->catalog);
     writer.db = temp_database_connect(&file, false);
     check_ok(f, schema_prepare(f->db, &schema, &f->diag));
     for (int i = 1; i <= 60; i++)
