@@ -42,6 +42,7 @@ static int tokens_of(lua_State *L)
         lua_pushinteger(L, token.line);
         lua_rawseti(L, LINES, i);
     }
+    lua_lexer_free(lexer); /* the finalizer is for errors */
     return 3;
 }
 

@@ -165,9 +165,7 @@ dialect.each(function(database)
       write(form:format "AB")
       local deaths = 0
       process.wait_until(function()
-        -- os.exit leaves the Lua state open, which LeakSanitizer would report.
-        local result = app:moontide("run", "--until-idle", { env = { ASAN_OPTIONS = "detect_leaks=0" } })
-        if result.code == 9 then deaths = deaths + 1 end
+        if app:moontide("run", "--until-idle").code == 9 then deaths = deaths + 1 end
         return deaths > 3 or app:count(LETTERS .. " WHERE message_position = 16") > 0
       end, 120, "the last letter")
       assert.equal(3, deaths)
