@@ -9,14 +9,14 @@ ffi.cdef [[
   struct spec_sql { struct spec_text text; uint64_t hash; int origin; char rest[32]; };
   struct spec_diag { int status; char message[2048], rest[256]; };
   struct spec_value { int type; union { int64_t number; const void *items; } as; size_t count; };
+  struct spec_statement { const struct spec_sql *sql; int name; const void *params; size_t count; };
   int db_open(const struct spec_options *options, void **db, struct spec_diag *diag);
   void db_close(void *db);
   int db_begin(void *db, struct spec_diag *diag);
   int db_begin_read(void *db, struct spec_diag *diag);
   int db_commit(void *db, int64_t *tag, struct spec_diag *diag);
   void db_rollback(void *db);
-  int db_query(void *db, const struct spec_sql *sql, const void *params, size_t count, void **rows,
-    struct spec_diag *diag);
+  int db_query(void *db, struct spec_statement statement, void **rows, struct spec_diag *diag);
   int db_next(void *rows, bool *more, struct spec_diag *diag);
   void db_rows_close(void *rows);
   size_t db_columns(void *rows);
@@ -88,7 +88,7 @@ function Session:run(sql, types)
   for i = 1, count do params[i - 1] = ffi.new("struct spec_value", SAMPLES[types[i]]) end
   local opened, more = ffi.new "void *[1]", ffi.new "bool[1]"
   local statement = ffi.new("struct spec_sql", { text = { sql, #sql }, origin = PERSON })
-  check(C.db_query(self.db, statement, params, count, opened, diag), sql)
+  check(C.db_query(self.db, { sql = statement, params = params, count = count }, opened, diag), sql)
   local rows, found = opened[0], { names = {} }
   for i = 1, tonumber(C.db_columns(rows)) do found.names[i] = ffi.string(C.db_column_name(rows, i - 1)) end
   while C.db_next(rows, more, diag) == 0 and more[0] do
