@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/memory.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 static void write_object(const struct result *outer, struct buffer *out,
@@ -252,6 +253,8 @@ void result_object(struct result *r, const char *key,
 {
     struct buffer shape = BUFFER_EMPTY;
 
+    /* Only the shape of a named type can allow null. */
+    assert(type->name != NULL || r->literal || strchr(key, '|') == NULL);
     if (r->named != NULL)
         write_shape(r, &shape, type);
     if (result_member(

@@ -191,9 +191,10 @@ static void members(struct result *r, const void *value)
     result_number(r, "shared_seconds", seconds(a->items[METER_SHARED_US]));
     result_number(r, "round_trips_per_message|null", activity_round_trips(a));
     result_integer(r, "conflicts", a->items[METER_CONFLICTS]);
-    result_object(r, "busiest_key|null", RESULT_OF(*a, key_members),
+    result_object(r, "busiest_key|null",
+                  RESULT_AS("BusiestKey", *a, key_members),
                   a->busiest.messages > 0 ? a : NULL);
-    result_object(r, "lock|null", RESULT_OF(*a, lock_members),
+    result_object(r, "lock|null", RESULT_AS("LockWait", *a, lock_members),
                   a->holder != NULL ? a : NULL);
 }
 

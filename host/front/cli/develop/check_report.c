@@ -147,9 +147,10 @@ static void aggregate_members(struct result *r, const void *value)
         result_texts(r, "internal?", d->internal, d->ninternal);
     result_texts(r, "types", d->types, d->ntypes);
     if (!d->by_tags)
-        result_object(r, "snapshot|null",
-                      RESULT_OF(struct declaration, snapshot_members),
-                      d->snapshot_every > 0 ? d : NULL);
+        result_object(
+            r, "snapshot|null",
+            RESULT_AS("SnapshotRule", struct declaration, snapshot_members),
+            d->snapshot_every > 0 ? d : NULL);
 }
 
 static void event_type_members(struct result *r, const void *value)
