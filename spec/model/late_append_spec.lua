@@ -147,6 +147,31 @@ dialect.each(function(database)
     end)
   end
 
+  for _, batch in ipairs { 1, 100 } do
+    it(("a handler with a savepoint fails only on current streams, in batches of %d #wide"):format(batch), function()
+      local app = application.new { database = database, config = "partitions = 1, batch = " .. batch }
+      finally(function() app:close() end)
+      app:write("handlers/work.lua", [[local m = require "moontide"
+        return {
+          m.aggregate "spec.thing" { apply = { Added = function(s) s.n = (s.n or 0) + 1 end, Taken = function() end },
+            commands = { take = function(s) return s.n and m.event("Taken", {}) or m.reject "empty" end } },
+          m.listener "work" { start = "beginning", on_error = "dead_letter", retry = { attempts = 1 },
+            on = { Asked = function(event, ctx)
+              for _, ids in ipairs(event.payload.groups) do
+                ctx:query "SELECT 1 AS one"
+                for _, id in ipairs(ids) do assert(ctx:dispatch("spec.thing", id, "take", {})) end
+              end
+            end } } }]])
+      -- The second call must fail, and its own event in "a" is no conflict.
+      app:append { { aggregate_id = "a", type = "Added", payload = '{"note":"LastSeen"}' },
+        { aggregate_id = "first", type = "Asked", payload = '{"groups":[["a","b"]]}' },
+        { aggregate_id = "second", type = "Asked", payload = '{"groups":[["a"],["a","a","c"]]}' } }
+      run_around(app, function() app:append { { aggregate_id = "b", type = "Added" } } end)
+      assert.equal("3", app.db:value "SELECT message_position FROM CONSUMER_UNDELIVERED_MESSAGES")
+      assert.equal(2, app:count "EVENT_STORE WHERE event_type = 'Taken'")
+    end)
+  end
+
   it("a queued append takes no sequence number that a deletion has freed #wide", function()
     local app = application.new { database = database, config = "partitions = 1" }
     finally(function() app:close() end)

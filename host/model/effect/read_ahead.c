@@ -100,6 +100,15 @@ static enum status write_all(void *self, struct diag *diag)
     return status;
 }
 
+static enum status cancel(void *self, struct diag *diag)
+{
+    struct read_ahead *r = self;
+
+    /* The commands of earlier calls were written before the savepoint. */
+    dispatch_buffer_undo(&r->commands, 0);
+    return write_all(r, diag);
+}
+
 void read_ahead_begin(struct read_ahead *r, struct handler_sql *sql,
                       struct guess_batch batch)
 {
@@ -110,8 +119,9 @@ void read_ahead_begin(struct read_ahead *r, struct handler_sql *sql,
     r->sql = sql;
     r->batch = batch;
     r->appended = false;
-    handler_sql_set_buffer(sql, (struct handler_buffer){
-                                    r, has_commands, write_earlier, write_all});
+    handler_sql_set_buffer(sql, (struct handler_buffer){r, has_commands,
+                                                        write_earlier,
+                                                        write_all, cancel});
 }
 
 void read_ahead_call(struct read_ahead *r, size_t unit)

@@ -279,6 +279,18 @@ enum status handler_sql_flush_buffer(struct handler_sql *sql, struct diag *diag)
     return handler_sql_repeat(sql, db_race_flush(sql->db, diag), diag);
 }
 
+/* The rows may include the call's own writes, so they cannot be checked after
+ * the rollback. Without a savepoint, the batch checks them later. */
+void handler_sql_check_failure(struct handler_sql *sql, struct diag *diag)
+{
+    const struct handler_buffer *buffer = &sql->buffer;
+
+    if (sql->guarded && !sql->doomed && buffer->self != NULL)
+        sql->doomed = handler_sql_repeat(sql,
+                                         buffer->cancel(buffer->self, diag),
+                                         diag) != STATUS_OK;
+}
+
 /* Call it before adding an entry that may read or write any table. */
 static enum status keep_order(struct handler_sql *sql, struct diag *diag)
 {

@@ -154,6 +154,8 @@ struct handler_buffer {
     enum status (*write_earlier)(void *self, struct diag *diag); /* calls */
     enum status (*write_all)(void *self,
                              struct diag *diag); /* and drops its rows */
+    /* Cancels a guarded call's writes, and checks the rows that it used. */
+    enum status (*cancel)(void *self, struct diag *diag);
 };
 
 void handler_sql_set_buffer(struct handler_sql *sql,
@@ -172,6 +174,9 @@ void handler_sql_note_command(struct handler_sql *sql);
 /** Empties the buffer, before an effect outside the database. */
 enum status handler_sql_flush_buffer(struct handler_sql *sql,
                                      struct diag *diag) MUST_CHECK;
+/** Call it when a call has failed, before the rollback to its savepoint. If it
+ * has used an outdated row, handler_sql_shared_failure is set. */
+void handler_sql_check_failure(struct handler_sql *sql, struct diag *diag);
 /** Takes the status of work that was done for several calls. A failure belongs
  * to none of them, so it fails the transaction. */
 enum status handler_sql_repeat(struct handler_sql *sql, enum status status,

@@ -38,6 +38,8 @@ enum status sql_unit_run(struct handler_sql *sql, struct db *db,
     handler_sql_call_guard(sql);
     status = call(arg, failure, diag);
     *verdict = APPLY_DONE;
+    if (status == STATUS_FAILED)
+        handler_sql_check_failure(sql, diag);
     if (handler_sql_shared_failure(sql) != NULL) {
         *diag = *handler_sql_shared_failure(sql);
         return applier_is_fault(diag->status) || backoff_helps(diag->status)
