@@ -374,10 +374,12 @@ dialect.each(function(database)
         if case.reload then return assert.matches("\n" .. case.reload .. " ", app:expect(3, "reload").out) end
         if case.unaccepted then -- the changed declaration is reported first
           check_refusal({}, case.unaccepted, "reload")
+          assert.not_matches("--accept", app:expect(3, "plan").out, 1, true)
         elseif found.reload == "accept" or found.reload == "refuse" then
           check_refusal(case, found, "reload")
         end
         if found.reload == "refuse" then return check_refusal(case, found, "reload", "--accept") end
+        if case[1] == "declaration" then assert.matches("reload --accept", found.message, 1, true) end
         local lines = checked_lines()
         local out = found.reload == "accept" and app:ok("reload", "--accept") or app:ok "reload"
         assert.equal(lines, out:match "^version [^\n]*\n(.*)")

@@ -14,23 +14,40 @@
 /* `status` is polled, so its cost must not grow with the event store. */
 #define STATUS_POSITIONS 1000
 
-static void add_halt(const struct plan_projection *s,
+static void add_halt(struct plan_projection *s,
                      const struct fingerprint_change *change, const char *what)
 {
     const struct declaration *d = s->d;
-    struct buffer hint = BUFFER_EMPTY;
+    struct buffer text = BUFFER_EMPTY, hint = BUFFER_EMPTY;
 
     fingerprint_describe_tables(change, d->tables_file, d->name, &hint);
     if (d->kind == DECLARATION_PROJECTION)
         buffer_append_string(&hint, "; `rebuild --side-by-side` keeps the "
                                     "table complete during the replay");
+    buffer_printf(
+        &text,
+        "%s would be halted with DECLARATION_CHANGED: %s changed since "
+        "its read models were derived; set on_change = \"rebuild\", or "
+        "run `moontide rebuild %s` and reload again",
+        s->title, what, d->name);
+    s->halt = s->plan->count;
     plan_add(s->plan, CHANGE_DECLARATION, d->name,
-             "%s would be halted with DECLARATION_CHANGED: %s changed since "
-             "its read models were derived; set on_change = \"rebuild\", or "
-             "run `moontide rebuild %s` and reload again, or keep them with "
-             "`moontide reload --accept`%s",
-             s->title, what, d->name, buffer_text(&hint).data);
+             "%s, or keep them with `moontide reload --accept`%s", text.data,
+             buffer_text(&hint).data);
+    buffer_append_text(&text, buffer_text(&hint));
+    s->rebuild_only = arena_string(&s->plan->arena, buffer_text(&text));
+    buffer_free(&text);
     buffer_free(&hint);
+}
+
+/* --accept cannot override a refusal among the projection's later findings. */
+static void withdraw_accept(const struct plan_projection *s)
+{
+    struct finding *findings = s->plan->findings;
+
+    for (size_t i = s->halt; s->rebuild_only != NULL && i < s->plan->count; i++)
+        if (plan_verdict(findings[i].change, PLAN_RELOAD) == VERDICT_REFUSE)
+            findings[s->halt].message = s->rebuild_only;
 }
 
 /* A consumer that is paused or lacks history waits for an operator. */
@@ -237,7 +254,9 @@ enum status plan_projection_tables(const struct plan_projection *s,
         change = CHANGE_NO_REBUILD;
         status = check_rebuild(s, diag);
     }
-    return plan_take(plan, change, d->name, status, diag);
+    status = plan_take(plan, change, d->name, status, diag);
+    withdraw_accept(s);
+    return status;
 }
 
 static enum status judge_alone(struct plan *plan, const struct declaration *d,

@@ -17,6 +17,10 @@ struct plan_projection {
     bool defers;               /* see side_by_side_defers */
     bool starts_rebuild;
     bool undecided; /* the scan has reached its limit */
+    /* The index of its CHANGE_DECLARATION, and that message without --accept.
+     */
+    size_t halt;
+    const char *rebuild_only;
 };
 
 /** An inspection that must precede the others. It prepares one scan for all
@@ -29,7 +33,8 @@ enum status plan_projection_begin(struct plan *plan,
 enum status plan_projection_judge(struct plan_projection *s,
                                   struct diag *diag) MUST_CHECK;
 
-/** Then adds those about its tables and its rebuild, outside a transaction. */
+/** Then adds those about its tables and its rebuild, outside a transaction.
+ * Call it last: a refusal withdraws the advice to use --accept. */
 enum status plan_projection_tables(const struct plan_projection *s,
                                    struct diag *diag) MUST_CHECK;
 
