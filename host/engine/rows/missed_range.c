@@ -11,7 +11,8 @@
  * "=" (only these) or "^" (all others), and then "!ATTEMPTS SUSPECT_THROUGH".
  *
  * Moontide 0.5.0 shares the first kind, and knows only "AFTER UPTO". If it
- * deploys the handler, it drops the edges, and the range becomes inexact. */
+ * deploys the handler, it drops the edges, and the range becomes inexact. It
+ * ignores a narrowed range, whose key is not a type. */
 #define KIND        "passed-type"
 #define KIND_CLOSED "missed-events"
 
@@ -25,6 +26,11 @@ static const char *name_of(const struct missed_ranges *all)
     name = arena_string(all->arena, buffer_text(&text));
     buffer_free(&text);
     return name;
+}
+
+static const char *key_of(const struct missed_range *r)
+{
+    return r->phase == MISSED_CLOSED || r->narrowed ? r->id : r->type.data;
 }
 
 /* A damaged count must not lead beyond the value. */
@@ -89,6 +95,7 @@ static struct missed_range parse(const struct state_row *row, bool closed,
         r.type = types[0];
         r.except = types + 1;
         r.nexcept = count - 1;
+        r.narrowed = !closed && !text_equal(r.type, text_of(row->key));
     }
     return r;
 }
@@ -156,8 +163,7 @@ enum status missed_range_put(const struct missed_ranges *all,
         buffer_printf(&value, "!%" PRId64 " %" PRId64, r->attempts,
                       r->suspect_through);
     status = state_table_put(all->state, closed ? KIND_CLOSED : KIND,
-                             name_of(all), closed ? r->id : r->type.data,
-                             value.data, diag);
+                             name_of(all), key_of(r), value.data, diag);
     buffer_free(&value);
     return status;
 }
@@ -168,8 +174,7 @@ enum status missed_range_delete(const struct missed_ranges *all,
     const bool closed = r->phase == MISSED_CLOSED;
 
     return state_table_delete(all->state, closed ? KIND_CLOSED : KIND,
-                              name_of(all), closed ? r->id : r->type.data,
-                              diag);
+                              name_of(all), key_of(r), diag);
 }
 
 bool missed_range_is_wildcard(const struct missed_range *r)

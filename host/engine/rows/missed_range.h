@@ -33,11 +33,14 @@ struct missed_edge {
 
 struct missed_range {
     enum missed_phase phase;
-    const char *id;   /* of a closed range; a type has only one other range */
-    struct text type; /* ends with NUL; may be "*" */
+    /* The handler has stayed, but lost the aggregates. */
+    bool narrowed;
+    /* Of a closed or narrowed range. A type has only one other range. */
+    const char *id;
+    struct text type;          /* ends with NUL; may be "*" */
     const struct text *except; /* the types that "*" leaves out */
     size_t nexcept;
-    struct aggregate_set aggregates; /* all, unless some have moved */
+    struct aggregate_set aggregates; /* all, unless some have moved or stayed */
     int64_t after, upto; /* bound the events that have no dead letter yet */
     struct missed_edge left, returned;
     /* Batches that began at `after` and did not commit, and the last position

@@ -190,6 +190,16 @@ static enum status write_page(struct letters *l, struct diag *diag)
                               clock_now(env->clock), &l->arena, diag);
 }
 
+static bool reads_range(const struct consumer *c,
+                        const struct missed_range *range, struct arena *arena)
+{
+    const struct aggregate_set read = aggregate_set_of(
+        c->options.filter.aggregates, c->options.filter.naggregates);
+
+    return reads(c, range->type) && !aggregate_set_is_empty(aggregate_set_both(
+                                        range->aggregates, read, arena));
+}
+
 /* After another rollback, a range waits: its events need the key function that
  * comes with their handler. */
 static enum status find_range(struct letters *l, struct diag *diag)
@@ -202,7 +212,7 @@ static enum status find_range(struct letters *l, struct diag *diag)
     l->range = NULL;
     status = missed_ranges_read(&l->ranges, true, diag);
     for (size_t i = 0; l->range == NULL && i < l->ranges.count; i++)
-        if (reads(c, l->ranges.list[i].type))
+        if (reads_range(c, &l->ranges.list[i], &l->arena))
             l->range = &l->ranges.list[i];
     return status;
 }

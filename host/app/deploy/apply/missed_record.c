@@ -17,6 +17,9 @@
  * rollback. If one takes them later, their part of the range follows. If a
  * handler may have run while the range was open, it becomes only a warning
  * (MISSED_INEXACT).
+ *
+ * A handler that stays with fewer aggregates gets a "narrowed" range for the
+ * lost ones. Each aggregate's part ends when the consumer reads it again.
  */
 #include "app/deploy/apply/missed_record.h"
 
@@ -79,9 +82,41 @@ static void exclude(struct arena *arena, struct missed_range *range,
     range->except = list;
 }
 
+static enum status put_new(const struct reader *r, struct missed_range range,
+                           struct diag *diag)
+{
+    struct application *app = r->progress.app;
+    const struct uuid uuid = uuid_v7(&app->ids, clock_now(&app->clock));
+    char id[UUID_TEXT_LEN + 1];
+
+    uuid_format(&uuid, id);
+    range.id = id;
+    return missed_range_put(&r->ranges, &range, diag);
+}
+
+/* Whether the predecessor has handled any events of the range. */
+static bool was_read(const struct predecessor *former,
+                     const struct missed_range *range, const char *source,
+                     struct arena *arena)
+{
+    const struct aggregate_set read = aggregate_set_both(
+        range->aggregates, scope_aggregates(&former->scope, source), arena);
+
+    return dropped_types_was_read(former, range->type) &&
+           !(range->narrowed && aggregate_set_is_empty(read));
+}
+
 static enum status end_as_warning(const struct reader *r,
                                   struct missed_range *range, struct diag *diag)
 {
+    /* A warning is stored under its type. */
+    const enum status status = range->narrowed ? missed_range_delete(
+                                                     &r->ranges, range, diag)
+                                               : STATUS_OK;
+
+    if (status != STATUS_OK)
+        return status;
+    range->narrowed = false;
     range->phase = MISSED_INEXACT;
     range->upto = checkpoints_highest(&r->progress.checkpoints);
     return missed_range_put(&r->ranges, range, diag);
@@ -93,22 +128,33 @@ static enum status open_range(struct reader *r, const struct moves *m,
                               const struct party *p, struct text type,
                               struct diag *diag)
 {
+    struct missed_ranges *all = &r->ranges;
+    const bool narrowed = type_change_handles(p->d, type);
     struct missed_range range = {
         .phase = MISSED_OPEN,
+        .narrowed = narrowed,
         .type = type,
-        .aggregates = dropped_types_aggregates(m, p, type, r->ranges.source),
+        .aggregates = narrowed
+                          ? dropped_types_narrowed(m, p, type, all->source)
+                          : dropped_types_aggregates(m, p, type, all->source),
         .after = checkpoints_lowest(&r->progress.checkpoints),
         .upto = MISSED_NO_END,
         .left = {dropped_types_former_key(&p->former),
                  r->progress.checkpoints}};
     enum status status;
 
+    for (size_t i = 0; i < all->count; i++) {
+        const struct missed_range *other = &all->list[i];
+
+        if (other->phase != MISSED_OPEN || !missed_range_covers(other, type))
+            continue;
+        if (!other->narrowed)
+            return STATUS_OK;
+        range.aggregates = aggregate_set_minus(range.aggregates,
+                                               other->aggregates, m->arena);
+    }
     if (aggregate_set_is_empty(range.aggregates))
         return STATUS_OK;
-    for (size_t i = 0; i < r->ranges.count; i++)
-        if (r->ranges.list[i].phase == MISSED_OPEN &&
-            missed_range_covers(&r->ranges.list[i], type))
-            return STATUS_OK;
     for (size_t i = 0; i < p->d->nstored; i++)
         exclude(m->arena, &range, p->d->stored[i]);
     for (size_t i = 0; i < p->former.ntypes; i++)
@@ -116,7 +162,11 @@ static enum status open_range(struct reader *r, const struct moves *m,
     for (size_t i = 0; i < m->count; i++)
         if (m->list[i].from == p)
             exclude(m->arena, &range, m->list[i].type);
-    status = missed_range_put(&r->ranges, &range, diag);
+    /* The caller can name a type twice. */
+    all->list = arena_grow(all->arena, all->list, all->count, sizeof(range));
+    all->list[all->count++] = range;
+    status = narrowed ? put_new(r, range, diag)
+                      : missed_range_put(all, &range, diag);
     return status == STATUS_OK ? fence(r, diag) : status;
 }
 
@@ -149,7 +199,7 @@ static bool is_outdated(const struct moves *m, const struct party *p,
             !aggregate_set_is_empty(moved_part(m, move, range, source)))
             return true;
     }
-    return p->former.known ? dropped_types_was_read(&p->former, range->type)
+    return p->former.known ? was_read(&p->former, range, source, m->arena)
                            : p->former.owner.role != OWNER_ANY;
 }
 
@@ -173,7 +223,10 @@ static enum status open_source(struct reader *r, const struct moves *m,
         return status;
     for (size_t i = 0; status == STATUS_OK && i < p->former.ntypes; i++)
         status = open_range(r, m, p, p->former.types[i], diag);
-    /* The range of "*" leaves out the moved types, even partly moved ones. */
+    /* The range of "*" leaves out the named types and the moved types, even
+     * partly moved ones. */
+    for (size_t i = 0; status == STATUS_OK && i < p->d->nstored; i++)
+        status = open_range(r, m, p, p->d->stored[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < m->count; i++)
         if (m->list[i].from == p && m->list[i].earlier == NULL)
             status = open_range(
@@ -214,18 +267,6 @@ enum status missed_record_open(struct activations *all, const struct moves *m,
 }
 
 /* --- closing -------------------------------------------------------------- */
-
-static enum status put_new(const struct reader *r, struct missed_range range,
-                           struct diag *diag)
-{
-    struct application *app = r->progress.app;
-    const struct uuid uuid = uuid_v7(&app->ids, clock_now(&app->clock));
-    char id[UUID_TEXT_LEN + 1];
-
-    uuid_format(&uuid, id);
-    range.id = id;
-    return missed_range_put(&r->ranges, &range, diag);
-}
 
 /* Stores the range as a closed one of the consumer that has the handler. */
 static enum status add_closed(const struct reader *to,
@@ -275,19 +316,47 @@ static enum status give(const struct reader *from, struct missed_range *range,
     return status == STATUS_OK ? add_closed(to, part, diag) : status;
 }
 
+/* Leaves the aggregates that are still unread to a new range. */
+static enum status split_unread(const struct reader *r,
+                                struct missed_range *range, bool *any_read,
+                                struct diag *diag)
+{
+    const struct aggregate_set read = scope_declared(r->progress.d,
+                                                     r->ranges.source);
+    struct missed_range rest = *range;
+    enum status status;
+
+    rest.aggregates = aggregate_set_minus(range->aggregates, read,
+                                          r->ranges.arena);
+    range->aggregates = aggregate_set_both(range->aggregates, read,
+                                           r->ranges.arena);
+    *any_read = !aggregate_set_is_empty(range->aggregates);
+    if (!*any_read || aggregate_set_is_empty(rest.aggregates))
+        return STATUS_OK;
+    status = put_new(r, rest, diag);
+    return status == STATUS_OK ? missed_range_put(&r->ranges, range, diag)
+                               : status;
+}
+
 static enum status close_range(const struct reader *r,
                                const struct activation *activation,
                                struct missed_range *range, struct diag *diag)
 {
     const struct declaration *d = activation->declaration;
+    bool any_read = true;
     enum status status = STATUS_OK;
 
     /* The former scripts keep the consumer, so the type has not left. */
     if (activation->uneven)
         return range->phase == MISSED_OPEN &&
-                       dropped_types_was_read(&activation->former, range->type)
+                       was_read(&activation->former, range, r->ranges.source,
+                                r->ranges.arena)
                    ? missed_range_delete(&r->ranges, range, diag)
                    : STATUS_OK;
+    if (range->narrowed)
+        status = split_unread(r, range, &any_read, diag);
+    if (status != STATUS_OK || !any_read)
+        return status;
     if (type_change_handles(d, range->type))
         return range->phase == MISSED_OPEN
                    ? give(r, range, range->type, range->aggregates, r, diag)

@@ -43,6 +43,22 @@ bool dropped_types_include(const struct moves *m, const struct party *p,
     return false;
 }
 
+struct aggregate_set dropped_types_narrowed(const struct moves *m,
+                                            const struct party *p,
+                                            struct text type,
+                                            const char *source)
+{
+    const struct scope *was = &p->former.scope;
+
+    if (!was->known || !scope_has_source(was, source) ||
+        !moves_keeps(m, p, type) || !dropped_types_was_read(&p->former, type))
+        return (struct aggregate_set){.count = 0};
+    return aggregate_set_both(aggregate_set_minus(scope_aggregates(was, source),
+                                                  scope_declared(p->d, source),
+                                                  m->arena),
+                              moves_unmoved(m, p->d, type, source), m->arena);
+}
+
 bool dropped_types_was_read(const struct predecessor *former, struct text type)
 {
     struct predecessor reader = *former;

@@ -22,6 +22,13 @@ struct aggregate_set dropped_types_aggregates(const struct moves *moves,
 bool dropped_types_include(const struct moves *moves, const struct party *party,
                            struct text type);
 
+/** Like dropped_types_aggregates, for a type that the consumer keeps. The set
+ * is empty if the predecessor's scope is unknown. */
+struct aggregate_set dropped_types_narrowed(const struct moves *moves,
+                                            const struct party *party,
+                                            struct text type,
+                                            const char *source);
+
 /** Whether the predecessor has a handler that receives the type. */
 bool dropped_types_was_read(const struct predecessor *former, struct text type);
 
