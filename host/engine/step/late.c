@@ -4,8 +4,9 @@
  *
  * Invariant: a hole commits with the checkpoints that pass it. A position
  * leaves the hole in the transaction that writes its row's dead letters, so a
- * late row is recorded once. Holes expire by HOLE_KEEP_US and HOLES_MAX, after
- * one last search; a row that appears after that is not noticed.
+ * late row is recorded once. A hole expires after HOLE_KEEP_US and one last
+ * search. Only the HOLES_MAX highest holes are kept; the others can be deleted
+ * without a search. A row in a deleted hole is not noticed.
  *
  * Example: a page has rows 10 and 14, so the hole 11-13 is stored. A slow
  * writer then commits row 12, which no later page will read. The search finds

@@ -1,6 +1,8 @@
 /*
- * Partitions without a message in the page advance only in memory. Their stored
- * checkpoints lag until a later page or a save writes them.
+ * While messages keep arriving for a consumer that has caught up, partitions
+ * without a message in the page advance only in memory. Their stored
+ * checkpoints lag until a later page or a save writes them. The first page
+ * after an idle period writes all checkpoints.
  *
  * Invariant: a checkpoint lags only behind messages of other partitions, so
  * reading those messages again applies nothing twice. If any message's

@@ -3,8 +3,10 @@
  * first, so listeners and sagas read only committed read models.
  *
  * Invariant: a consumer joins only if at most one page takes all its leased
- * partitions to the high-water mark. A failed group uses no attempts, and each
- * member repeats the work in a transaction of its own.
+ * partitions to the high-water mark. If a group rolls back, it uses no
+ * attempts, and each member repeats the work in a transaction of its own. A
+ * handler error that can be undone causes no rollback: the message uses an
+ * attempt, and the group commits.
  *
  * Example: event 101 arrives on PostgreSQL. Three projections and two listeners
  * are at 100, and apply it in two commits instead of five. If an application

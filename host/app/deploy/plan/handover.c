@@ -13,10 +13,10 @@
  * would lose the payment, and 70 would repeat the shipment, so `mail` gets 79.
  * With another Shipped at 85, no checkpoint fits.
  *
- * The lag is then an obstacle: it refuses the deployment, or halts a new taker,
- * until the deployed scripts catch up. Where allow_transfer() permits it, as in
- * a rollback, app/deploy/apply/transfer.c hands the events over one by one
- * instead.
+ * If allow_transfer() permits it, app/deploy/apply/transfer.c then hands the
+ * events over one by one. That is usual in a rollback, and for a new taker
+ * whose giver is not paused or halted. Otherwise the lag is an obstacle, which
+ * refuses the deployment or halts a new taker.
  */
 #include "app/deploy/plan/handover.h"
 
