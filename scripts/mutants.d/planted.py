@@ -17,7 +17,8 @@ from specs import tier_of  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 MUTANTS = ROOT / "spec/proof/mutants"
-COPY = ROOT / "build/mutants"
+# Each lane of scripts/test has a copy of its own.
+COPY = ROOT / "build/mutants" / os.environ.get("MOONTIDE_SERVERS", "tree")
 PROGRAMS = COPY / "build/release"
 PASSED = COPY / "build/passed"  # a file for each test that passes on the copy without a patch
 

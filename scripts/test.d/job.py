@@ -46,14 +46,14 @@ class Job:
     function: Callable[..., Outcome]  # takes the Log, after the preset if any_build is set
     preset: str = "release"  # the build that it needs
     targets: tuple[str, ...] = ("product",)
-    alone: bool = False  # uses every core, so it runs before the parallel jobs
+    alone: bool = False  # uses every core, so no other job runs beside it
     server_set: str = ""  # see scripts/servers
     any_build: bool = False
     tier: Tier = Tier.FULL
     fixed_clock: bool = False  # see spec/support/fixed_clock.c
     tools: tuple[str, ...] = ()  # groups of scripts/setup, in place of the tier's own
     files: tuple[str, ...] = ()  # patterns of the test files that it runs; see inputs.py
-    last: bool = False  # runs alone, after all other jobs
+    last: bool = False  # runs after all other jobs
 
     def run(self, log: Log) -> Outcome:
         if self.fixed_clock:

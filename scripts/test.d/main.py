@@ -184,9 +184,10 @@ def with_tests(pool: concurrent.futures.Executor, free: queue.SimpleQueue[Lane],
 
 def in_order(jobs: list[Job]) -> list[list[Job]]:
     """The groups of jobs that may run at the same time."""
-    return [*([job] for job in jobs if job.alone),
+    return [*([job] for job in jobs if job.alone and not job.last),
             [job for job in jobs if not job.alone and not job.last],
-            *([job] for job in jobs if job.last)]
+            [job for job in jobs if job.last and not job.alone],
+            *([job] for job in jobs if job.last and job.alone)]
 
 
 def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane],

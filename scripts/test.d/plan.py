@@ -111,7 +111,8 @@ def mutant_jobs() -> Iterator[Job]:
         test = " ".join(re.findall(r"^test: (.*)", path.read_text(), re.M))
         files = (str(path.relative_to(ROOT)), *re.findall(r"spec/\S+\.lua", test),
                  *(f"spec/unit/*/{name}.c" for name in re.findall(r"^\w+_test\b", test)))
-        yield Job("mutants", path.stem, partial(mutant, path.stem), files=files, last=True)
+        yield Job("mutants", path.stem, partial(mutant, path.stem), files=files, last=True,
+                  alone="scripts/faults" in test or any(file in specs.TIMED for file in files))
 
 
 def platform(name: str, log: Log) -> Outcome:

@@ -45,11 +45,14 @@ class Lanes(unittest.TestCase):
     def test_no_job_starts_after_the_time_limit(self):
         self.assertEqual([["a", "b"], ["c", "d"]], rounds("abcdef", lanes=2, cores=2, until=2))
 
-    def test_the_planted_bugs_run_last_and_alone(self):
+    def test_the_planted_bugs_run_last_and_their_campaigns_alone(self):
         bugs = list(main.plan.mutant_jobs())
+        expected = [[bug.name for bug in bugs if not bug.alone],
+                    *([bug.name] for bug in bugs if bug.alone)]
         groups = main.in_order(list(main.plan.jobs(full=True)))
-        self.assertEqual([[bug.name] for bug in bugs],
-                         [[job.name for job in group] for group in groups[-len(bugs):]])
+        self.assertGreater(len(expected), 1)
+        self.assertEqual(expected,
+                         [[job.name for job in group] for group in groups[-len(expected):]])
 
 
 class Ports(unittest.TestCase):
