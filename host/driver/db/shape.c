@@ -75,6 +75,12 @@ void db_print_name(const struct db *db, const char *name, struct buffer *out)
     db->driver->print_name(name, out);
 }
 
+bool db_is_lock_table(const char *name)
+{
+    return strcasecmp(name, "MOONTIDE_WRITE_LOCK") == 0 ||
+           strcasecmp(name, "MOONTIDE_SCHEMA_LOCK") == 0;
+}
+
 const char *db_column_fits(const struct db *db,
                            const struct db_shape_column *wanted,
                            const struct db_shape_column *actual)

@@ -102,6 +102,10 @@ void db_print_table(const struct db *db, const struct db_shape *shape,
  * databases fold its case. */
 void db_print_name(const struct db *db, const char *name, struct buffer *out);
 
+/** Whether the JDBC bridge or the Galera driver keeps its lock in this table.
+ */
+bool db_is_lock_table(const char *name);
+
 /** Returns the parameter that compares `value` with a column of this kind. Its
  * text may be in `arena`. */
 struct db_value db_column_value(const struct db *db, enum db_kind kind,

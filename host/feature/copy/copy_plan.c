@@ -173,7 +173,8 @@ void copy_plan_list(struct copy_plan *plan, struct application *to)
     for (size_t i = 0; i < from->count; i++) {
         const char *table = from->tables[i];
 
-        if (copy_plan_is_own(names, table) || is_listed(plan, table))
+        if (copy_plan_is_own(names, table) || db_is_lock_table(table) ||
+            is_listed(plan, table))
             continue;
         if (copy_plan_find(plan, COPY_TO, table) != NULL)
             add(plan, table, TABLE_COUNT);

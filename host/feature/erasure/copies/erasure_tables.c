@@ -344,7 +344,8 @@ enum status erasure_tables_omitted(struct erasure_work *work,
 
     *omitted = (struct erasure_names){.count = 0};
     for (size_t i = 0; i < all.count; i++) {
-        bool covered = is_hosts(&work->app->settings->names, all.items[i]);
+        bool covered = is_hosts(&work->app->settings->names, all.items[i]) ||
+                       db_is_lock_table(all.items[i]);
 
         for (size_t t = 0; t < tables->count; t++)
             if (strcasecmp(tables->items[t].name, all.items[i]) == 0)

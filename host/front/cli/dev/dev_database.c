@@ -46,9 +46,12 @@ struct tables {
 
 static void add(struct tables *tables, struct text name)
 {
+    name = arena_copy(&tables->arena, name);
+    if (db_is_lock_table(name.data))
+        return;
     tables->names = arena_grow(&tables->arena, tables->names, tables->count,
                                sizeof(name));
-    tables->names[tables->count++] = arena_copy(&tables->arena, name);
+    tables->names[tables->count++] = name;
 }
 
 static enum status take_table(void *tables, struct db_rows *row,
