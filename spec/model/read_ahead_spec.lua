@@ -145,11 +145,13 @@ dialect.each(function(database)
       end
       for _, row in ipairs(tables[4]) do -- the database's name and the ids of a row vary
         row.failure_reason = row.failure_reason:gsub("`[^`]*`%.", ""):gsub("; Failing row.*", "")
+          :gsub('violation: ".*', "")
       end
       return tables
     end)
     rig:close()
-    return assert(ok, result) and result
+    if not ok then error(result, 0) end
+    return result
   end
 
   for target, trigger in pairs {

@@ -65,6 +65,7 @@ local TIMES_19683 = ("orders o%d, "):rep(9):format(1, 2, 3, 4, 5, 6, 7, 8, 9)
 
 dialect.each(function(database)
   local list = ({ sqlite = "json_group_array", postgres = "json_agg" })[database.name] or "JSON_ARRAYAGG"
+  local three_tenths = database.name == "h2" and 0.3 or 0.1 + 0.2 -- H2 widens these doubles to DECFLOAT
   check(database, {
     { "SELECT net AS v FROM orders WHERE net >= :least", { "61.70" }, args = { least = "50.00" } },
     { "SELECT net AS v FROM orders WHERE net >= '50.00'", { "61.70" } },
@@ -77,11 +78,11 @@ dialect.each(function(database)
     { "SELECT net" .. (" - tax"):rep(70) .. " AS v FROM orders WHERE n = 3", { "-6.30" } },
     { "SELECT " .. list .. "(net) AS v FROM orders WHERE n = 1", { { "4.50" } }, type = "t.list(money)" },
     { "SELECT " .. list .. "(net) AS v FROM orders WHERE n = 0", { {} }, type = "t.list(money)" },
-    { "SELECT p.kg + 0.2 AS v FROM parcels p WHERE fee + 0.10 = 0.80", { 0.1 + 0.2 }, type = DOUBLE },
+    { "SELECT p.kg + 0.2 AS v FROM parcels p WHERE fee + 0.10 = 0.80", { three_tenths }, type = DOUBLE },
     { "SELECT far * far AS v FROM parcels WHERE fee = 0.70", { 123456789.5 ^ 2 }, type = DOUBLE },
-    { "SELECT sum(CASE WHEN fee > 0 THEN -abs(kg) END) AS v FROM parcels", { -0.1 - 0.2 }, type = DOUBLE },
-    { "SELECT sum(w) AS v FROM (SELECT kg AS w FROM parcels WHERE fee > 0) p", { 0.1 + 0.2 }, type = DOUBLE },
-    { "SELECT n * :rate AS v FROM orders WHERE net = 0.70", { 3 * 0.1 }, type = DOUBLE, args = { rate = 0.1 } },
+    { "SELECT sum(CASE WHEN fee > 0 THEN -abs(kg) END) AS v FROM parcels", { -three_tenths }, type = DOUBLE },
+    { "SELECT sum(w) AS v FROM (SELECT kg AS w FROM parcels WHERE fee > 0) p", { three_tenths }, type = DOUBLE },
+    { "SELECT n * :rate AS v FROM orders WHERE net = 0.70", { three_tenths }, type = DOUBLE, args = { rate = 0.1 } },
     { "SELECT fee AS v FROM parcels WHERE kg * 3 > 0.3 ORDER BY kg", { "0.70", "0.10" } },
     { "SELECT sum(CASE WHEN kg > 0 THEN fee END) AS v FROM parcels", { 0.8 }, type = DOUBLE },
     { "SELECT yen AS v FROM fortunes, orders WHERE n / 1 = 1 AND yen > 5", { "100000000000000002" }, type = WHOLE },
