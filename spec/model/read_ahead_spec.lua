@@ -143,9 +143,9 @@ dialect.each(function(database)
         tables[i] = rig:query(sql)
         for _, row in ipairs(tables[i]) do row.payload = row.payload and json.decode(row.payload) end
       end
-      for _, row in ipairs(tables[4]) do -- the database's name and the ids of a row vary
+      for _, row in ipairs(tables[4]) do -- generated names and the ids of a row vary
         row.failure_reason = row.failure_reason:gsub("`[^`]*`%.", ""):gsub("; Failing row.*", "")
-          :gsub('violation: ".*', "")
+          :gsub('violation: ".*', ""):gsub("sys_pk_%d+", "")
       end
       return tables
     end)

@@ -43,9 +43,10 @@ dialect.servers(function(database)
         api:stop()
         return proxied
       end
-      local like
+      local like, writer
       for _, line in ipairs(write({}):trace()) do
-        if (line.ends or ""):lower():find "insert into %p?event_store[^_]" then like = line.ends end
+        if (line.statement or ""):lower():find "insert into %p?event_store[^_]" then writer = line.connection end
+        if line.ends and line.connection == writer then like, writer = line.ends, nil end
       end
       assert.is_true(write({ cut = "after", like = (assert(like)) }):has_cut())
       assert.equal(2, app:count())
