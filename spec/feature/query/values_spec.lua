@@ -87,7 +87,7 @@ dialect.each(function(database)
     { "SELECT sum(CASE WHEN kg > 0 THEN fee END) AS v FROM parcels", { 0.8 }, type = DOUBLE },
     { "SELECT yen AS v FROM fortunes, orders WHERE n / 1 = 1 AND yen > 5", { "100000000000000002" }, type = WHOLE },
     { "SELECT n / 2 AS v FROM (SELECT yen AS n FROM fortunes, orders WHERE fortunes.read_model_id = '15' LIMIT 1) f",
-      { "2.50" } },
+      { database.name == "hsqldb" and "2.00" or "2.50" } }, -- HSQLDB keeps the places of the operands
     { "SELECT state AS v FROM orders", "'lost' is null", type = "t.record { lost = t.list(money) }" },
     { "SELECT n AS v FROM orders ORDER BY n LIMIT :n", { 1, 2, 3 }, type = INTEGER },
     { "SELECT n AS v FROM orders ORDER BY n LIMIT :n OFFSET 1", { 2, 3 }, type = INTEGER, args = { n = -1 } },
