@@ -211,9 +211,11 @@ static enum status find_range(struct letters *l, struct diag *diag)
                                        .arena = &l->arena};
     l->range = NULL;
     status = missed_ranges_read(&l->ranges, true, diag);
-    for (size_t i = 0; l->range == NULL && i < l->ranges.count; i++)
-        if (reads_range(c, &l->ranges.list[i], &l->arena))
+    for (size_t i = 0; i < l->ranges.count; i++)
+        if (reads_range(c, &l->ranges.list[i], &l->arena)) {
             l->range = &l->ranges.list[i];
+            break;
+        }
     return status;
 }
 

@@ -6,6 +6,8 @@
 #include "store/topic/event_metadata.h"
 #include "store/topic/read_model_topic.h"
 
+#include <assert.h>
+
 /* A job's created_at is its due time. A delayed event gets empty metadata, so
  * that the chain ends. */
 static enum status read_typed(const struct typed_env *env,
@@ -79,6 +81,7 @@ enum status chain_walk_step(struct chain_walk *walk, struct application *app,
     struct text metadata = TEXT_NONE;
     enum status status;
 
+    assert(count > 0); /* the event store is always a topic */
     place += walk->place % count;
     status = place->topic != NULL
                  ? event_metadata_read(place->topic, app->db,

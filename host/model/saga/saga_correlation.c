@@ -13,7 +13,8 @@ static struct text with_id(struct text metadata, struct text id,
     struct buffer out = BUFFER_EMPTY;
     struct json_value value;
     struct text key;
-    bool first = !json_members_next(&members, NULL, &key, &value);
+    bool first = metadata.data == NULL ||
+                 !json_members_next(&members, NULL, &key, &value);
 
     if (first)
         metadata = TEXT_LITERAL("{}");

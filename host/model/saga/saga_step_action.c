@@ -120,7 +120,8 @@ struct text saga_step_action_column(const struct saga_step_row *row,
     if (out.len + reason.len > COLUMN_MAX)
         reason.len = text_utf8_prefix(reason,
                                       COLUMN_MAX - out.len - strlen(CUT));
-    buffer_append_text(&out, reason);
+    if (reason.data != NULL)
+        buffer_append_text(&out, reason);
     buffer_append_string(&out, reason.len < row->reason.len ? CUT : "");
     kept = arena_copy(arena, buffer_text(&out));
     buffer_free(&out);
