@@ -295,7 +295,7 @@ static enum status change_range(struct letters *l,
          l->range->after != seen.after))
         status = diag_set(diag, STATUS_FENCED,
                           "another process has written the dead letters");
-    if (status == STATUS_OK)
+    else if (status == STATUS_OK)
         status = work(l, diag);
     if (status == STATUS_OK)
         status = transaction_commit(c, true, diag);
