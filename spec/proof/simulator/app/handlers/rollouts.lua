@@ -27,6 +27,8 @@ return {
   listener("extended", { renamed_from = false,
     on = { Credited = note "kept", Added = NEWER and note "added" or nil } }),
   listener("reduced", { renamed_from = false, on = { Never = nothing, Added = not NEWER and note "removed" or nil } }),
+  listener("filtered", { renamed_from = false, aggregates = not NEWER and { "account" } or nil,
+    on = { Credited = note "inside", Added = note "admitted" } }),
   listener("regrouped", { key = NEWER and by_five or by_three, on = { Added = note "regrouped" } }),
   listener("giver", { on = { Never = nothing, Added = not NEWER and note "moved" or nil } }),
   listener("taker", { on = { Credited = note "beside", Added = NEWER and note "moved" or nil } }),
