@@ -1,5 +1,6 @@
 -- A rollback keeps a handler in its consumer, but with fewer aggregates.
 -- Tags: #wide
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local moves = require "spec.support.moves"
 
@@ -73,6 +74,36 @@ dialect.each(function(database)
       deploy(ALL, ONE)
       t.app:ok("resume", "x")
       t:run(ONE)
+      assert_recovered(ALL, 16)
+    end)
+
+    local function accept(release)
+      local host = await.running(t.app, "run", "--workers", "1")
+      t:write(release .. "--[[ edited ]]")
+      t.app:ok("reload", "--accept")
+      host:signal "TERM"
+      host:wait(60)
+    end
+
+    it("promises no dead letters if 0.5.0 has deployed the return #slow", function()
+      deploy(ONE, ALL)
+      t:apply(ONE, EVENTS)
+      t:write(ALL)
+      assert.matches("they become dead letters", t.app:moontide("plan").out)
+      -- That program neither reads nor changes the range.
+      t.app.db:execute "UPDATE MOONTIDE_STATE SET kind = 'hidden' WHERE kind = 'passed-type'"
+      t:run(ALL)
+      t.app.db:execute "UPDATE MOONTIDE_STATE SET kind = 'passed-type' WHERE kind = 'hidden'"
+      assert.matches("passed events of type 'A'.*`moontide seek x 8`", t.app:ok "status")
+      accept(ALL)
+      assert.not_matches("passed events", t.app:ok "status")
+    end)
+
+    it("keeps the events through a deployment with --accept #slow", function()
+      deploy(ONE, ALL)
+      t:apply(ONE, EVENTS)
+      accept(ONE)
+      accept(ALL)
       assert_recovered(ALL, 16)
     end)
 

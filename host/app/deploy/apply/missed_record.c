@@ -94,18 +94,6 @@ static enum status put_new(const struct reader *r, struct missed_range range,
     return missed_range_put(&r->ranges, &range, diag);
 }
 
-/* Whether the predecessor has handled any events of the range. */
-static bool was_read(const struct predecessor *former,
-                     const struct missed_range *range, const char *source,
-                     struct arena *arena)
-{
-    const struct aggregate_set read = aggregate_set_both(
-        range->aggregates, scope_aggregates(&former->scope, source), arena);
-
-    return dropped_types_was_read(former, range->type) &&
-           !(range->narrowed && aggregate_set_is_empty(read));
-}
-
 static enum status end_as_warning(const struct reader *r,
                                   struct missed_range *range, struct diag *diag)
 {
@@ -199,7 +187,8 @@ static bool is_outdated(const struct moves *m, const struct party *p,
             !aggregate_set_is_empty(moved_part(m, move, range, source)))
             return true;
     }
-    return p->former.known ? was_read(&p->former, range, source, m->arena)
+    return p->former.known ? dropped_types_range_was_read(&p->former, range,
+                                                          source, m->arena)
                            : p->former.owner.role != OWNER_ANY;
 }
 
@@ -212,8 +201,9 @@ static enum status open_source(struct reader *r, const struct moves *m,
     for (size_t i = 0; status == STATUS_OK && i < r->ranges.count; i++) {
         struct missed_range *range = &r->ranges.list[i];
 
-        if (range->phase == MISSED_INEXACT &&
-            r->activations->deployment->accept)
+        if (r->activations->deployment->accept &&
+            dropped_types_only_warns(&p->former, range, r->ranges.source,
+                                     m->arena))
             status = missed_range_delete(&r->ranges, range, diag);
         else if (range->phase == MISSED_OPEN && changes &&
                  is_outdated(m, p, range, r->ranges.source))
@@ -349,8 +339,9 @@ static enum status close_range(const struct reader *r,
     /* The former scripts keep the consumer, so the type has not left. */
     if (activation->uneven)
         return range->phase == MISSED_OPEN &&
-                       was_read(&activation->former, range, r->ranges.source,
-                                r->ranges.arena)
+                       dropped_types_range_was_read(&activation->former, range,
+                                                    r->ranges.source,
+                                                    r->ranges.arena)
                    ? missed_range_delete(&r->ranges, range, diag)
                    : STATUS_OK;
     if (range->narrowed)

@@ -2,7 +2,6 @@
 
 #include "app/deploy/facts/type_change.h"
 #include "base/hash.h"
-#include "engine/rows/missed_range.h"
 
 bool dropped_types_by_rollback(const struct release *release,
                                const struct predecessor *former)
@@ -65,6 +64,27 @@ bool dropped_types_was_read(const struct predecessor *former, struct text type)
 
     reader.ntypes = reader.nread;
     return predecessor_takes(&reader, type);
+}
+
+bool dropped_types_range_was_read(const struct predecessor *former,
+                                  const struct missed_range *range,
+                                  const char *source, struct arena *arena)
+{
+    const struct aggregate_set read = aggregate_set_both(
+        range->aggregates, scope_aggregates(&former->scope, source), arena);
+
+    return dropped_types_was_read(former, range->type) &&
+           !(range->narrowed && aggregate_set_is_empty(read));
+}
+
+bool dropped_types_only_warns(const struct predecessor *former,
+                              const struct missed_range *range,
+                              const char *source, struct arena *arena)
+{
+    /* A program before 0.6.0 widens a handler without closing its range. */
+    return range->phase == MISSED_INEXACT ||
+           (range->phase == MISSED_OPEN && range->narrowed &&
+            dropped_types_range_was_read(former, range, source, arena));
 }
 
 static int64_t key_of(const char *version, const char *logic, const char *reach)

@@ -6,6 +6,7 @@
 #define HOST_APP_DEPLOY_FACTS_DROPPED_TYPES_H
 
 #include "app/deploy/facts/moves.h"
+#include "engine/rows/missed_range.h"
 
 /** Whether the deployment is a rollback for this consumer. */
 bool dropped_types_by_rollback(const struct release *release,
@@ -31,6 +32,17 @@ struct aggregate_set dropped_types_narrowed(const struct moves *moves,
 
 /** Whether the predecessor has a handler that receives the type. */
 bool dropped_types_was_read(const struct predecessor *former, struct text type);
+
+/** Whether the predecessor has handled any events of the range. */
+bool dropped_types_range_was_read(const struct predecessor *former,
+                                  const struct missed_range *range,
+                                  const char *source, struct arena *arena);
+
+/** Whether the range's events get no dead letters, because its exact positions
+ * are unknown. */
+bool dropped_types_only_warns(const struct predecessor *former,
+                              const struct missed_range *range,
+                              const char *source, struct arena *arena);
 
 /** The `key` of a struct missed_edge. The predecessor must be known. */
 int64_t dropped_types_key(const struct declaration *declaration);
