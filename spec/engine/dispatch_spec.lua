@@ -110,6 +110,19 @@ dialect.only("postgres", function(database)
     assert.equal(2, app:count "results")
     assert.equal("3", app.db:value(MARK))
   end)
+
+  it("the commit of a dispatch moves the mark up to an open append", function()
+    app = create(database)
+    app:ok("run", "--until-idle")
+    app:append { ask "a", { type = "Other" } }
+    -- Nobody else moves the mark.
+    app.db:execute [[UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = 1, lease_owner = 'other',
+      lease_expires_at = now() + interval '59 seconds' WHERE topic_name = 'event-store']]
+    app.db:hold "BEGIN; SELECT pg_current_xact_id(); SELECT nextval('event_store_global_position');"
+    local host = await.running(app, "run", "--workers", "1")
+    await.value(host, app.db, "SELECT max(global_position) FROM EVENT_STORE", 4)
+    assert.equal("2", app.db:value(MARK))
+  end)
 end)
 
 dialect.each(function(database)
