@@ -331,7 +331,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("is seen by the next run of a test host that has cached the source's rows", function()
+    local function assert_next_run_sees_archive(hold, release)
       fill()
       local reader = source_reader("", nil, 'poll = { min_interval = "1m", max_interval = "1m" }')
       reader:write("handlers/b.lua", 'local moontide = require "moontide"\nreturn '
@@ -339,15 +339,29 @@ dialect.each(function(database)
       local link = database.one_writer and app.db or proxy.start(app, {})
       local host = require "moontide.testing".host { app = reader:file ".", databases = { other = link.url } }
       app:on_close(function() host:close() end)
-      host:pause "counts"
-      host:run()
+      hold(host)
       if link.process then link.process:signal "STOP" end -- so that the run begins before a poll ends
       archive(0)
-      host:resume "counts"
+      release(host)
       if link.process then os.execute(("(sleep 0.5; kill -CONT %d) &"):format(link.process.pid)) end
       host:run { failures = true }
       assert.equal(4, host:read("total", "all").n)
       assert.is_nil(host:read("counts", "A-1"))
+    end
+
+    it("is seen by the next run of a test host that has cached the source's rows", function()
+      assert_next_run_sees_archive(function(host)
+        host:pause "counts"
+        host:run()
+      end, function(host) host:resume "counts" end)
+    end)
+
+    -- Unlike `resume`, the end of a stall keeps the cached rows.
+    it("is seen by the next run of a consumer that was stalled", function()
+      assert_next_run_sees_archive(function(host)
+        host:query "ALTER TABLE counts RENAME COLUMN n TO hidden"
+        assert.error_matches(function() host:run() end, "is stalled")
+      end, function(host) host:query "ALTER TABLE counts RENAME COLUMN hidden TO n" end)
     end)
 
     it("is missing history for a host that reads the store as a source", function()

@@ -126,9 +126,10 @@ dialect.each(function(database)
       listen("a", { ordered = true }, function(_, ctx, n)
         if n == "k3" then assert(ctx:dispatch("note", "1", "add", {})) end
       end)]]
-    rig.say "k1 k2 k3 k4 k5"
+    -- The periodic refresh could reveal a single event by chance.
+    rig.say(("k1 k2 k3 k4 k5"):rep(5, " "))
     rig:run()
-    assert.equal("k1 k2 k3 event k4 k5", rig.noted())
+    assert.equal(("k1 k2 k3 event k4 k5"):rep(5, " "), rig.noted())
   end)
 
   it("holds a job behind more locked jobs of its key than a claim reads", function()
