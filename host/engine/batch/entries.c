@@ -169,7 +169,7 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
     status = undelivered_record(env->db, env->names, c->row.id, c->source,
                                 c->batch.entries, c->batch.nentries, env->ids,
                                 clock_now(env->clock), &c->arena, diag);
-    if (status == STATUS_OK && env->keeps_traces)
+    if (status == STATUS_OK && *env->keeps_traces)
         status = failure_trace_write(env->db, env->names, c->row.id, c->source,
                                      c->batch.entries, c->batch.nentries,
                                      &c->arena, diag);

@@ -303,7 +303,7 @@ static enum status record_failed(struct consumer *c, void *arg,
     batch->recorded = true;
     status = deadline_fail(c->env->db, c->env->names, failed, count, &c->arena,
                            diag);
-    if (status == STATUS_OK && count > 0 && c->env->keeps_traces)
+    if (status == STATUS_OK && count > 0 && *c->env->keeps_traces)
         status = write_traces(c, failed, count, diag);
     return status;
 }

@@ -389,7 +389,7 @@ static enum status store_outcomes(struct consumer *c, struct batch *batch,
     }
     status = undelivered_fail(env->db, env->names, failed, nfailed, &c->arena,
                               diag);
-    if (status == STATUS_OK && nfailed > 0 && env->keeps_traces)
+    if (status == STATUS_OK && nfailed > 0 && *env->keeps_traces)
         status = write_traces(c, batch, diag);
     if (status == STATUS_OK)
         status = undelivered_dead_letter_key(env->db, c->row.id, c->source,

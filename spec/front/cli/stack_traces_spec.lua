@@ -1,4 +1,5 @@
 -- The stack traces of jobs, deadlines and inbox letters. debug_letter_spec.lua has those of messages.
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"
@@ -82,6 +83,17 @@ dialect.each(function(database)
       rig.app:start("run", "--workers", "1")
       process.wait_until(function() return rig.app:count "MOONTIDE_FAILURE_TRACES" <= 3 end, 20, "the sweep")
       assert.same({ trace(5), trace(6), trace(7) }, traces "Bob")
+    end)
+
+    it("have a trace from a worker that has not deployed the scripts #wide", function()
+      rig:script [[return moontide.saga "wait" { id = moontide.by "name", starts = { "Go", "Bad" },
+        on_error = "dead_letter", retry = { attempts = 1 }, deadlines = { late = function() error "late" end },
+        on = { Go = function(saga) saga:deadline("late", "1ms") end, Bad = function() error "bad" end } }]]
+      rig.host:close()
+      local host = await.running(rig.app, "run", "--workers", "1")
+      await.replace_worker(host, rig.app.db, "KILL")
+      rig.app:append { { type = "Go", payload = '{"name":"Ada"}' }, { type = "Bad", payload = '{"name":"Bob"}' } }
+      await.value(host, rig.app.db, "SELECT count(*) FROM MOONTIDE_FAILURE_TRACES", 2)
     end)
 
     it("are recorded without a trace if the table is missing and may not be created #slow", function()
