@@ -90,6 +90,18 @@ dialect.each(function(database)
       await_seen("Paid", 8)
     end)
 
+    it("gathers the partitions in one newer host before the former key returns", function()
+      local function owners()
+        return app.db:value "SELECT count(DISTINCT instance_id) FROM PARTITION_OWNERSHIP WHERE consumer_name = 'c'"
+      end
+      local newer = listener("Paid = note", 'key = function() return "b" end')
+      roll_out(listener("Paid = note", 'key = function() return "a" end'), newer)
+      start("second", newer)
+      wait(function() return owners() == "2" end)
+      start "old"
+      wait(function() return owners() == "1" end)
+    end)
+
     it("reports a refusal, and tries again", function()
       roll_out(listener("Paid = note", 'key = function() return "a" end'),
         listener("Paid = note", 'key = function() return "b" end'))
