@@ -12,7 +12,8 @@
  * transaction writes one checkpoint instead of 8. After a crash, the other
  * seven continue from 100, and ignore 101. A key function that now sent 101 to
  * partition 5 would apply it twice, so with a key function, checkpoints lag
- * only briefly and only if its keys are stable.
+ * only briefly, and only if its keys are stable and several workers share the
+ * partitions.
  */
 #include "engine/step/narrow.h"
 

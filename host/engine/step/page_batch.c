@@ -1,5 +1,5 @@
 /*
- * Turns a page into units, one handler call per message and key, and runs them.
+ * Turns a page into units, one per message and key, and runs them.
  *
  * Invariant: each unit up to `through` is applied, is skipped on purpose, or
  * has an undelivered row when the checkpoints commit. No unit after `through`
@@ -8,8 +8,9 @@
  * Example: a page has 41 (key A), 42 (B), 43 (A) and 44 (B). Message 41 fails
  * and gets a row, 42 is applied, and 43 gets a row that waits behind 41. Then
  * the batch runs out of time, so `through` falls to 43. A checkpoint of 44
- * would lose the last message. A group has already queued that checkpoint, so
- * it must roll back and repeat the page on the locked path.
+ * would lose the last message. A shared transaction (group.c) has already
+ * queued that checkpoint, so it must roll back, and the page is repeated with
+ * the checkpoints locked.
  */
 #include "engine/step/page_batch.h"
 

@@ -1,6 +1,7 @@
 /*
  * A step checks the declaration, and then does the first of these that has
- * work: retries, deadlines, the end of a rebuild, a gap, the next page.
+ * work: retries, deadlines, the end of a rebuild, a gap, the next page. While
+ * consumer_is_levelling holds, it only applies pages.
  *
  * Invariant: a step does one kind of work. Retries and deadlines that have
  * worked give up their next chance (`yields`), so a backlog of either does not

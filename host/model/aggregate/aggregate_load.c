@@ -4,8 +4,8 @@
  * Invariant: the state equals that of applying the stream's events up to
  * d->last in order. A snapshot is ignored if it cannot be decoded, if its last
  * event is missing, or if another version of `initial`, `apply` or their
- * dependencies ("other code") wrote it. There is one exception: a snapshot of
- * other code is used, with a warning, if some of its events were deleted.
+ * dependencies ("other code") wrote it. A snapshot of other code is still used,
+ * with a warning, if its last event exists but earlier ones were deleted.
  * Snapshots derived from it count as other code too.
  *
  * Example: A-7 has events 0 to 99 and a snapshot at 59. The read starts at 59,
