@@ -195,6 +195,23 @@ dialect.each(function(database)
       end)
     end
 
+    -- A key must find its own row again, although the column converts or pads it, and never the other text's row.
+    for _, case in ipairs { { 7, "007" }, { 7, "a" }, { 0.5, "0.50" }, { 1e-9, "01e-9" }, { true, "01" },
+      { "a", "ab" } } do
+      for _, column in ipairs { "CHAR(20)", "VARCHAR(20)" } do
+        it(("tells the key %s from '%s' in %s"):format(case[1], case[2], column), function()
+          for _, rule in ipairs { "", " UNIQUE" } do
+            local name = create(("k %s PRIMARY KEY, v INTEGER%s"):format(column, rule))
+            local key, query = { k = case[1] }, "SELECT COALESCE(v, 0) AS n FROM " .. name .. " ORDER BY n"
+            assert.same({ { { n = 0 }, { n = 9 } }, 0 },
+              { compare({ { { name, { k = case[2] }, { v = 9 } } }, { { name, key } } }, query) })
+            assert.same({ { { n = 3 }, { n = 9 } }, 0 },
+              { compare({ { { name, key, { v = 1 } } }, { { name, key, {}, { v = 2 } } } }, query) })
+          end
+        end)
+      end
+    end
+
     for _, key in ipairs { "INTEGER", "VARCHAR(5)" } do
       for _, rule in ipairs { "", " UNIQUE" } do
         it(("is invisible for many descending keys of %s with v INTEGER%s"):format(key, rule), function()

@@ -27,8 +27,8 @@ final class Statements {
 
     private record Key(Sql sql, List<String> types) {}
 
-    /** The type that the engine gives a `?`. Only a compared one has a scale, and only if it is an exact number. */
-    private record Target(int type, boolean json, int scale) {}
+    /** The type that the engine gives a `?`. Only an exact number has a scale, and only a CHAR a width. */
+    private record Target(int type, boolean json, boolean compared, int scale, int width) {}
 
     private record Plan(PreparedStatement statement, int[] order, Target[] targets) {}
 
@@ -85,7 +85,8 @@ final class Statements {
                 : type == Types.DECIMAL || type == Types.NUMERIC ? parameters.getScale(i + 1) : -1;
 
             targets[i] = new Target(type, "JSON".equals(parameters.getParameterTypeName(i + 1)),
-                                    translation.compared().get(i) ? scale : -1);
+                                    translation.compared().get(i), scale,
+                                    type == Types.CHAR ? parameters.getPrecision(i + 1) : 0);
         }
         return new Plan(statement, translation.order(), targets);
     }
@@ -123,7 +124,7 @@ final class Statements {
         for (int i = 0; i < plan.order.length; i++) {
             Target target = plan.targets[i];
             int at = plan.order[i] - 1;
-            BigDecimal number = target.scale >= 0 && at >= 0 ? Sql.asNumber(row[at]) : null;
+            BigDecimal number = target.compared && target.scale >= 0 && at >= 0 ? Sql.asNumber(row[at]) : null;
             int bits = target.type == Types.TINYINT ? 7 : target.type == Types.SMALLINT ? 15
                 : target.type == Types.INTEGER ? 31 : target.type == Types.BIGINT ? 63 : Integer.MAX_VALUE;
 
@@ -137,7 +138,21 @@ final class Statements {
         return own;
     }
 
-    private void bind(Plan plan, Object[] row) throws SQLException {
+    /**
+     * Returns a key as a text column stores it. H2 would convert the column instead, so 7 would find '007'. HSQLDB pads
+     * a CHAR when it stores it, but not when it compares it.
+     */
+    private Object asStored(Target column, Object key) {
+        if (column.type != Types.CHAR && column.type != Types.VARCHAR
+            || !(key instanceof String || key instanceof Number || key instanceof Boolean))
+            return key;
+        String text = key instanceof Boolean truth && engine == Engine.H2 ? truth ? "TRUE" : "FALSE" : key.toString();
+
+        return text.length() < column.width ? text + " ".repeat(column.width - text.length()) : text;
+    }
+
+    /** With `byKey`, the compared values are the key of one row. */
+    private void bind(Plan plan, Object[] row, boolean byKey) throws SQLException {
         for (int i = 0; i < plan.order.length; i++) {
             int number = plan.order[i], target = plan.targets[i].type;
             Object value = number == 0 ? Wire.time(clock.nowUs()) : row[Math.abs(number) - 1];
@@ -155,6 +170,8 @@ final class Statements {
                 value = time.atOffset(ZoneOffset.UTC);
             if (value instanceof Object[] items)
                 value = db.createArrayOf(items instanceof Long[] ? "BIGINT" : "VARCHAR", items);
+            if (byKey && plan.targets[i].compared)
+                value = asStored(plan.targets[i], value);
             plan.statement.setObject(i + 1, value);
         }
     }
@@ -219,25 +236,29 @@ final class Statements {
 
     /** Returns the statement, which holds the result. */
     Statement run(Sql sql, Object... given) throws SQLException, Failure {
+        return runOne(sql, given, false);
+    }
+
+    private Statement runOne(Sql sql, Object[] given, boolean byKey) throws SQLException, Failure {
         Object[] row = sql.withDecimals(given).clone();
         String[] types = typesOf(row), own = attempt(sql, types, plan -> keepNumbers(plan, types, row));
 
         if (runsOnce(sql))
             discard(sql, own);
         return attempt(sql, own, plan -> {
-            bind(plan, row);
+            bind(plan, row, byKey);
             plan.statement.execute();
             return plan.statement;
         });
     }
 
-    /** Runs the statement for each row, and returns the rows that it did not find. */
+    /** Runs a bulk statement for each row, and returns the rows whose key it did not find. */
     List<Object[]> runEach(Sql sql, List<Object[]> given) throws SQLException, Failure {
         List<Object[]> rows = given.stream().map(sql::withDecimals).toList(), missed = new ArrayList<>();
 
         if (!sql.writes()) {
             for (Object[] row : rows)
-                if (!run(sql, row).getResultSet().next())
+                if (!runOne(sql, row, true).getResultSet().next())
                     missed.add(row);
             return missed;
         }
@@ -256,14 +277,14 @@ final class Statements {
         if (runsOnce(sql) || attempt(sql, types,
                 plan -> rows.stream().anyMatch(row -> keepNumbers(plan, types, row.clone()) != types))) {
             for (Object[] row : rows)
-                if (run(sql, row).getUpdateCount() == 0)
+                if (runOne(sql, row, true).getUpdateCount() == 0)
                     missed.add(row);
             return;
         }
         int[] counts = attempt(sql, types, plan -> {
             plan.statement.clearBatch();
             for (Object[] row : rows) {
-                bind(plan, row);
+                bind(plan, row, true);
                 plan.statement.addBatch();
             }
             return plan.statement.executeBatch();
