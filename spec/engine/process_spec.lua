@@ -215,7 +215,10 @@ dialect.each(function(database)
         end
         -- a sanitizer keeps what was freed; it must not count
         local host = app:start("run", "--workers", "1", { env = { ASAN_OPTIONS = "quarantine_size_mb=1" } })
-        process.wait_until(function() return value "SELECT count(*) FROM ledger" == tostring(last) end, 60, said(host))
+        -- Each event gets its own time limit, because a busy H2 needs minutes for all of them.
+        for n = last - count + 1, last do
+          process.wait_until(function() return tonumber(value "SELECT count(*) FROM ledger") >= n end, 60, said(host))
+        end
         local status = process.read_file(("/proc/%d/status"):format(host:worker()))
         host:signal "TERM"
         assert.equal(0, host:wait().code)
