@@ -136,6 +136,8 @@ bool host_carried_is_current(const struct host *host);
 /** Stalls one consumer after a lasting error. Logs each new kind of error, and
  * lets other instances take its partitions until it is retried. */
 void host_stall(struct host *host, struct host_consumer *hosted);
+/** Whether this host has adopted a stalled consumer, and not yet retried it. */
+bool host_awaits_adopted(const struct host *host);
 /** Handles the status of a consumer's step; hosted->error has the details. A
  * transient error is returned with the consumer's name. Any other error stalls
  * the consumer, and OK is returned. */

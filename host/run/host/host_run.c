@@ -104,9 +104,10 @@ static void log_waiting(struct host *host)
     host->lease.waits_logged = true;
 }
 
-static bool awaits_marks(const struct host *host)
+static bool expects_work(const struct host *host)
 {
-    return host_marks_are_left(host) || !host_deadlines_are_idle(host);
+    return host_marks_are_left(host) || !host_deadlines_are_idle(host) ||
+           host_awaits_adopted(host);
 }
 
 /* The run also waits for the partitions of other instances, including dead ones
@@ -116,7 +117,7 @@ static enum status wait_for_others(struct host *host, bool *done,
 {
     enum status status = host_lease_others_done(host, done, diag);
 
-    if (status != STATUS_OK || (*done && !awaits_marks(host)))
+    if (status != STATUS_OK || (*done && !expects_work(host)))
         return status;
     if (!*done)
         log_waiting(host);
@@ -201,7 +202,7 @@ enum status host_drain(struct host *host, struct host_progress *progress,
         } else if (status == STATUS_LOST && ++tries < RUN_TRIES) {
             status = recover(host, status, diag);
         }
-        if (status == STATUS_OK && progress->idle && awaits_marks(host)) {
+        if (status == STATUS_OK && progress->idle && expects_work(host)) {
             host_pause(host, OTHERS_PAUSE_US);
             progress->idle = false;
         }

@@ -54,6 +54,7 @@ void host_stall(struct host *host, struct host_consumer *hosted)
                             backoff_next(&hosted->stall_backoff);
     undo_counts(host, hosted);
     stay_away(host, hosted);
+    hosted->absence.adopted = false;
     /* Only the adoption knows if these scripts are the later ones, and why they
      * wait. */
     if (consumer->declaration.superseded && hosted->stall_logged == STATUS_OK &&
@@ -61,6 +62,8 @@ void host_stall(struct host *host, struct host_consumer *hosted)
                      host_rollback_reason(host), &hosted->absence,
                      &why) == STATUS_REFUSED)
         hosted->error = why;
+    if (hosted->absence.adopted)
+        return; /* the error is over, and the retry will end the stall */
     if (hosted->stall_logged != hosted->error.status)
         log_write(&host->app->log,
                   consumer->declaration.superseded ? LOG_WARN : LOG_ERROR,
@@ -68,6 +71,14 @@ void host_stall(struct host *host, struct host_consumer *hosted)
                                       .topic = consumer->source},
                   "is stalled: %s", hosted->error.message);
     hosted->stall_logged = hosted->error.status;
+}
+
+bool host_awaits_adopted(const struct host *host)
+{
+    for (size_t i = 0; i < host->nconsumers; i++)
+        if (host->consumers[i].stalled && host->consumers[i].absence.adopted)
+            return true;
+    return false;
 }
 
 enum status host_handle_error(struct host *host, struct host_consumer *hosted,

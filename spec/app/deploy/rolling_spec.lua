@@ -535,6 +535,31 @@ it("goes back with a reload of unchanged scripts only after the newer hosts have
       assert.matches("continuing with this host's code", hosts.old:err())
     end)
 
+    if database.name == "postgres" then
+      it("finishes a run until idle whose consumer an old host adopts before the run has joined", function()
+        start("old", listener "Paid")
+        await_owners(1)
+        app.db:execute [[CREATE TABLE admitted AS SELECT instance_id FROM PARTITION_INSTANCES;
+          CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+            WHILE EXISTS (SELECT FROM admitted WHERE instance_id <> NEW.instance_id) LOOP
+              PERFORM pg_sleep(0.02);
+            END LOOP;
+            RETURN NEW;
+          END $$;
+          CREATE TRIGGER hold BEFORE INSERT ON PARTITION_INSTANCES FOR EACH ROW EXECUTE FUNCTION hold()]]
+        write("new", listener("Paid", "Refunded"))
+        hosts.new = app:start(on("new", "run", "--until-idle"))
+        wait(function() return hosts.old:err():find "continuing with this host's code" end)
+        stop "old"
+        append "Refunded"
+        app.db:execute "DELETE FROM admitted"
+        assert.equal(0, hosts.new:wait().code, logs())
+        assert.matches("earlier scripts owned it", hosts.new:err())
+        assert.not_matches("is stalled", hosts.new:err())
+        assert.equal(20, number "SELECT count(*) FROM seen WHERE what = 'Refunded'")
+      end)
+    end
+
     it("does not fence the other workers of the host that reloads #slow", function()
       start("one", listener "Paid", tostring(WORKERS))
       await_owners(WORKERS)

@@ -209,7 +209,8 @@ enum status adoption_try(struct application *app, const struct declaration *d,
     activations_free(&known);
     if (outcome == UNEVEN)
         why = *diag;
-    if (outcome == ADOPTED)
+    adoption->adopted = outcome == ADOPTED;
+    if (adoption->adopted)
         log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
                   "%s; continuing with this host's code%s",
                   known.release.number > activation.former.release &&

@@ -14,6 +14,7 @@ struct adoption {
     /* monotonic time since which no instance has run the consumer, or 0 */
     int64_t since;
     bool logged;
+    bool adopted; /* by the last call */
 };
 
 /** Call it repeatedly for a consumer that this host may not run. If no host
