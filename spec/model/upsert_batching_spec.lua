@@ -212,6 +212,38 @@ dialect.each(function(database)
       end
     end
 
+    if database.name ~= "mysql" then -- its collation ignores trailing spaces
+      for _, column in ipairs { "VARCHAR(2)", "TEXT" } do
+        it("keeps the trailing space of a key that fits into " .. column, function()
+          local name = create(("k %s PRIMARY KEY, v INTEGER"):format(column))
+          local query = "SELECT v FROM " .. name .. " ORDER BY v"
+          compare({ { { name, { k = "a" }, { v = 1 } } } }, query)
+          assert.same({ { { v = 1 }, { v = 2 } }, 0 }, { compare({ { { name, { k = "a " }, { v = 2 } } } }, query) })
+        end)
+      end
+    end
+
+    -- The column, the key that creates the row, a key that must find it, and the databases on which it does.
+    for _, case in ipairs {
+      { "CHAR(1)", true, true, "hsqldb" }, { "CHAR(1)", false, false, "hsqldb" },
+      { "CHAR(3)", "abc ", "abc  ", "postgres h2 hsqldb" }, { "VARCHAR(3)", "ab  ", "ab   ", "postgres hsqldb" },
+      { "CHAR(1)", "Y", true, "h2" }, { "CHAR(1)", "0", false, "h2" }, { "CHAR(5)", "true", true, "h2" },
+      { "VARCHAR(5)", "False", false, "h2" }, { "VARCHAR(5)", "t", true, "h2" },
+    } do
+      if case[4]:find(database.name) then
+        it(("finds the row of '%s' by '%s' in %s"):format(case[2], case[3], case[1]), function()
+          local name = create(("k %s, id INTEGER, v INTEGER, PRIMARY KEY (k, id)"):format(case[1]))
+          local key, query = { k = case[3], id = 1 }, "SELECT v FROM " .. name .. " ORDER BY v"
+          compare({ { { name, { k = case[2], id = 1 }, { v = 1 } }, { name, { k = case[2], id = 2 }, { v = 8 } },
+            { name, { k = "x", id = 1 }, { v = 9 } } } }, query)
+          assert.same({ { { v = 3 }, { v = 8 }, { v = 9 } }, 0 },
+            { compare({ { { name, key } }, { { name, key, {}, { v = 2 } } } }, query) })
+          assert.same({ { { v = 3 }, { v = 5 }, { v = 8 }, { v = 9 } }, 0 }, { compare({
+            { { name, { k = case[2], id = 3 }, { v = 4 } }, { name, { k = case[3], id = 3 }, { v = 5 } } } }, query) })
+        end)
+      end
+    end
+
     for _, key in ipairs { "INTEGER", "VARCHAR(5)" } do
       for _, rule in ipairs { "", " UNIQUE" } do
         it(("is invisible for many descending keys of %s with v INTEGER%s"):format(key, rule), function()

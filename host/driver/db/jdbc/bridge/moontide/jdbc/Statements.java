@@ -21,14 +21,15 @@ import java.util.Set;
 /** The prepared statements of one connection. */
 final class Statements {
     private static final int KEPT = 400;
+    private static final int NO_KEY = -1;
     private static final Set<Integer> WHOLE = Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT);
     /** HSQLDB's state for a statement that DDL has invalidated. */
     private static final String INVALID = "07502";
 
     private record Key(Sql sql, List<String> types) {}
 
-    /** The type that the engine gives a `?`. Only an exact number has a scale, and only a CHAR a width. */
-    private record Target(int type, boolean json, boolean compared, int scale, int width) {}
+    /** The type that the engine gives a `?`. Only a compared one has `scale`, if it is an exact number, or `text`. */
+    private record Target(int type, boolean json, int scale, TextKey text) {}
 
     private record Plan(PreparedStatement statement, int[] order, Target[] targets) {}
 
@@ -83,10 +84,12 @@ final class Statements {
             int type = parameters.getParameterType(i + 1);
             int scale = WHOLE.contains(type) ? 0
                 : type == Types.DECIMAL || type == Types.NUMERIC ? parameters.getScale(i + 1) : -1;
+            boolean compared = translation.compared().get(i);
+            TextKey text = compared && TextKey.isText(type)
+                ? new TextKey(engine, type == Types.CHAR, parameters.getPrecision(i + 1)) : null;
 
             targets[i] = new Target(type, "JSON".equals(parameters.getParameterTypeName(i + 1)),
-                                    translation.compared().get(i), scale,
-                                    type == Types.CHAR ? parameters.getPrecision(i + 1) : 0);
+                                    compared ? scale : -1, text);
         }
         return new Plan(statement, translation.order(), targets);
     }
@@ -124,7 +127,7 @@ final class Statements {
         for (int i = 0; i < plan.order.length; i++) {
             Target target = plan.targets[i];
             int at = plan.order[i] - 1;
-            BigDecimal number = target.compared && target.scale >= 0 && at >= 0 ? Sql.asNumber(row[at]) : null;
+            BigDecimal number = target.scale >= 0 && at >= 0 ? Sql.asNumber(row[at]) : null;
             int bits = target.type == Types.TINYINT ? 7 : target.type == Types.SMALLINT ? 15
                 : target.type == Types.INTEGER ? 31 : target.type == Types.BIGINT ? 63 : Integer.MAX_VALUE;
 
@@ -138,21 +141,17 @@ final class Statements {
         return own;
     }
 
-    /**
-     * Returns a key as a text column stores it. H2 would convert the column instead, so 7 would find '007'. HSQLDB pads
-     * a CHAR when it stores it, but not when it compares it.
-     */
-    private Object asStored(Target column, Object key) {
-        if (column.type != Types.CHAR && column.type != Types.VARCHAR
-            || !(key instanceof String || key instanceof Number || key instanceof Boolean))
-            return key;
-        String text = key instanceof Boolean truth && engine == Engine.H2 ? truth ? "TRUE" : "FALSE" : key.toString();
+    private static int countSpellings(Plan plan, Object[] row) {
+        int count = 1;
 
-        return text.length() < column.width ? text + " ".repeat(column.width - text.length()) : text;
+        for (int i = 0; i < plan.order.length; i++)
+            if (plan.targets[i].text != null && plan.order[i] > 0)
+                count = Math.max(count, plan.targets[i].text.countSpellings(row[plan.order[i] - 1]));
+        return count;
     }
 
-    /** With `byKey`, the compared values are the key of one row. */
-    private void bind(Plan plan, Object[] row, boolean byKey) throws SQLException {
+    /** Unless `spelling` is NO_KEY, the compared values are the key of one row. */
+    private void bind(Plan plan, Object[] row, int spelling) throws SQLException {
         for (int i = 0; i < plan.order.length; i++) {
             int number = plan.order[i], target = plan.targets[i].type;
             Object value = number == 0 ? Wire.time(clock.nowUs()) : row[Math.abs(number) - 1];
@@ -170,8 +169,8 @@ final class Statements {
                 value = time.atOffset(ZoneOffset.UTC);
             if (value instanceof Object[] items)
                 value = db.createArrayOf(items instanceof Long[] ? "BIGINT" : "VARCHAR", items);
-            if (byKey && plan.targets[i].compared)
-                value = asStored(plan.targets[i], value);
+            if (spelling != NO_KEY && plan.targets[i].text != null)
+                value = plan.targets[i].text.spell(value, spelling);
             plan.statement.setObject(i + 1, value);
         }
     }
@@ -236,20 +235,33 @@ final class Statements {
 
     /** Returns the statement, which holds the result. */
     Statement run(Sql sql, Object... given) throws SQLException, Failure {
-        return runOne(sql, given, false);
+        return runOne(sql, given, NO_KEY);
     }
 
-    private Statement runOne(Sql sql, Object[] given, boolean byKey) throws SQLException, Failure {
+    private Statement runOne(Sql sql, Object[] given, int spelling) throws SQLException, Failure {
         Object[] row = sql.withDecimals(given).clone();
         String[] types = typesOf(row), own = attempt(sql, types, plan -> keepNumbers(plan, types, row));
 
         if (runsOnce(sql))
             discard(sql, own);
         return attempt(sql, own, plan -> {
-            bind(plan, row, byKey);
+            bind(plan, row, spelling);
             plan.statement.execute();
             return plan.statement;
         });
+    }
+
+    /** Runs a bulk statement for one row, with each spelling of its key until one exists. */
+    private boolean finds(Sql sql, Object[] row) throws SQLException, Failure {
+        int spellings = attempt(sql, typesOf(row), plan -> countSpellings(plan, row));
+
+        for (int spelling = 0; spelling < spellings; spelling++) {
+            Statement result = runOne(sql, row, spelling);
+
+            if (sql.writes() ? result.getUpdateCount() != 0 : result.getResultSet().next())
+                return true;
+        }
+        return false;
     }
 
     /** Runs a bulk statement for each row, and returns the rows whose key it did not find. */
@@ -258,7 +270,7 @@ final class Statements {
 
         if (!sql.writes()) {
             for (Object[] row : rows)
-                if (!runOne(sql, row, true).getResultSet().next())
+                if (!finds(sql, row))
                     missed.add(row);
             return missed;
         }
@@ -274,17 +286,17 @@ final class Statements {
 
     private void runBatch(Sql sql, String[] types, List<Object[]> rows, List<Object[]> missed)
         throws SQLException, Failure {
-        if (runsOnce(sql) || attempt(sql, types,
-                plan -> rows.stream().anyMatch(row -> keepNumbers(plan, types, row.clone()) != types))) {
+        if (runsOnce(sql) || attempt(sql, types, plan -> rows.stream().anyMatch(
+                row -> keepNumbers(plan, types, row.clone()) != types || countSpellings(plan, row) > 1))) {
             for (Object[] row : rows)
-                if (runOne(sql, row, true).getUpdateCount() == 0)
+                if (!finds(sql, row))
                     missed.add(row);
             return;
         }
         int[] counts = attempt(sql, types, plan -> {
             plan.statement.clearBatch();
             for (Object[] row : rows) {
-                bind(plan, row, true);
+                bind(plan, row, 0);
                 plan.statement.addBatch();
             }
             return plan.statement.executeBatch();
