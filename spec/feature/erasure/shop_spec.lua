@@ -81,7 +81,7 @@ dialect.each(function(database)
   after_each(function() rig:close() end)
 
   local function open_shop()
-    rig = erasure.start(database)
+    rig = erasure.start(database, "", { compaction = { schedule = "none" } }) -- it would delete strangers' rows
     rig.app:write("shop.sql", TABLES)
     erasure.deploy(rig, SHOP)
     local event = require("moontide").event
