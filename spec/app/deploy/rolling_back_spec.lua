@@ -225,26 +225,64 @@ dialect.each(function(database)
       assert.equal(0, seen "Refunded")
     end)
 
-    it("keeps a saga's added type while the newer scripts lack a needed step #slow", function()
-      local function saga(step, handlers)
-        return ([[return { m.publisher "out" { to = "stdout:" },
-          m.listener "tables" { start = "now", tables = "seen.sql", on = { Never = note } },
-          m.saga "c" { start = "beginning", starts = { "Paid" },
-            id = function(e) return e.key end,
-            steps = { { name = %q, to = "out", command = "Do", succeeds = "Done", timeout = "1h",
-              compensate = false } }, %s } }]])
-          :format(step, handlers)
-      end
-      local ADDED = "on = { Noted = function(_, e, ctx) note(e, ctx) end }"
-      start("old", saga("charge", ""))
+    local function saga(names, handlers)
+      local steps = names:gsub("%a+",
+        '{ name = "%0", to = "out", command = "Do", succeeds = "Done_%0", timeout = "1h", compensate = false },')
+      return ([[return { m.publisher "out" { to = "stdout:" },
+        m.listener "tables" { start = "now", tables = "seen.sql", on = { Never = note } },
+        m.saga "c" { start = "beginning", starts = { "Paid" },
+          id = function(e) return e.key end,
+          steps = { %s }, %s } }]]):format(steps, handlers or "")
+    end
+
+    local ADDED = "on = { Noted = function(_, e, ctx) note(e, ctx) end }"
+    local LONGEST_STALL = 4000 -- milliseconds
+
+    local function start_sagas()
       append "Paid"
       wait(function() return app:count "SAGA_INSTANCES" == 8 end)
+    end
+
+    local function remove_needed_step()
+      start("old", saga "charge")
+      start_sagas()
       start("new", saga("ship", ADDED))
+      await_log("old", "continuing with this host's code")
+    end
+
+    it("keeps a saga's added type while the newer scripts lack a needed step #slow", function()
+      remove_needed_step()
       append "Noted"
+      process.pause(2 * LONGEST_STALL + 1000) -- one retry to notice the adoption, and one to undo it
+      assert.not_matches("earlier scripts owned it", hosts.new:err())
       await_log("old", "has stopped")
       write("new", saga("charge", ADDED))
       app:ok(on("new", "reload"))
       await_seen("Noted", 8)
+    end)
+
+    it("does not take a restart of those scripts for a rollback of the step", function()
+      remove_needed_step()
+      stop "new"
+      stop "old"
+      append "Done_charge"
+      assert.matches("step 'charge' .* is no longer declared", app:moontide(on("new", "run", "--until-idle")).err)
+      app:ok(on("old", "run", "--until-idle"))
+      assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+      assert.equal(8, select(2, app:ok(on("old", "sagas", "list", "c", "--state", "completed")):gsub("k%d", "")))
+    end)
+
+    it("suspends an added step when the old host restarts, and adopts no saga before that #slow", function()
+      start("old", saga "charge")
+      start("new", saga "greet charge")
+      start_sagas()
+      stop "new"
+      wait(function() return hosts.old:err():find "has stopped[^\n]*consumer=c" end)
+      stop "old"
+      app:append { { aggregate_id = "k9", type = "Paid" } }
+      app:ok(on("old", "run", "--until-idle"))
+      assert.equal(9, app:count "SAGA_INSTANCES")
+      assert.matches("8 sagas await the step 'greet'", app:moontide(on("old", "status")).out)
     end)
   end)
 end)

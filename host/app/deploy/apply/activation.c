@@ -53,7 +53,7 @@ static enum status choose_version(const struct activations *all,
     const struct predecessor *former = &activation->former;
     struct application *app = all->deployment->app;
     struct saga_declared steps = removed_steps_of(
-        app, d, removed_steps_are_suspended(&all->release, former, d));
+        app, d, step_suspension_is_due(all, activation));
     struct shadow shadow = shadow_step_of(app, d->name);
     bool waits = false;
     enum status status = STATUS_OK;

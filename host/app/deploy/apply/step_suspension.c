@@ -29,16 +29,22 @@ find_step(const struct declaration *d, const char *key, struct arena *arena)
     return NULL;
 }
 
+bool step_suspension_is_due(const struct activations *all,
+                            const struct activation *activation)
+{
+    /* An acting owner passes no reply. */
+    return all->whole &&
+           removed_steps_are_suspended(&all->release, &activation->former,
+                                       activation->declaration);
+}
+
 enum status step_suspension_apply(struct activations *all,
                                   const struct activation *activation,
                                   struct diag *diag)
 {
     struct application *app = all->deployment->app;
     const struct declaration *d = activation->declaration;
-    /* An acting owner passes no reply. */
-    const bool suspends = all->whole &&
-                          removed_steps_are_suspended(&all->release,
-                                                      &activation->former, d);
+    const bool suspends = step_suspension_is_due(all, activation);
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < all->manifest.count; i++) {

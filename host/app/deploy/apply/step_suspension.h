@@ -7,6 +7,10 @@
 
 #include "app/deploy/apply/activation.h"
 
+/** Whether the activation suspends the steps that it removes. */
+bool step_suspension_is_due(const struct activations *all,
+                            const struct activation *activation);
+
 /** Call it in the activation's transaction, before the scripts' manifest is
  * written. */
 enum status step_suspension_apply(struct activations *all,

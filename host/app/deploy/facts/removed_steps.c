@@ -1,6 +1,5 @@
 #include "app/deploy/facts/removed_steps.h"
 
-#include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/progress.h"
 
 bool removed_steps_are_suspended(const struct release *release,
@@ -10,7 +9,7 @@ bool removed_steps_are_suspended(const struct release *release,
     for (size_t i = 0; i < d->nsources; i++)
         if (!progress_can_search(d->sources[i]))
             return false;
-    return former->known && dropped_types_by_rollback(release, former);
+    return former->known && release_goes_back(release, former->release);
 }
 
 struct saga_declared removed_steps_of(const struct application *app,
