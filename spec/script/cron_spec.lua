@@ -76,8 +76,9 @@ dialect.only("sqlite", function(database)
 
     -- The cases above define the times around a change of the clocks, where croniter has other rules.
     it("has the same due times as croniter #slow", function()
-      local python = assert(io.popen((([[test -d @/lib/python3*/site-packages/croniter ||
-        { python3 -m venv @ && @/bin/pip install --quiet croniter==8.0.1; } >&2 &&
+      -- The jobs of other builds share the folder.
+      local python = assert(io.popen((([[mkdir -p @ && flock @ sh -c 'test -d @/lib/python3*/site-packages/croniter ||
+        { python3 -m venv @ && @/bin/pip install --quiet croniter==8.0.1; }' >&2 &&
         @/bin/python spec/support/cron_cases.py]]):gsub("@", CRONITER))))
       local count = 0
       for line in python:lines() do
