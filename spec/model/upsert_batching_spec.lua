@@ -223,6 +223,17 @@ dialect.each(function(database)
       end
     end
 
+    if database.name == "h2" then
+      for stored, expected in pairs { ["1"] = { { v = 2 } }, ["0"] = { { v = 1 }, { v = 2 } }, x = { { v = 1 }, { v = 2 } } } do
+        it(("compares two boolean keys with 'Y' and '%s'"):format(stored), function()
+          local name = create "a VARCHAR(5), b VARCHAR(5), v INTEGER, PRIMARY KEY (a, b)"
+          local query = "SELECT v FROM " .. name .. " ORDER BY v"
+          compare({ { { name, { a = "Y", b = stored }, { v = 1 } } } }, query)
+          assert.same({ expected, 0 }, { compare({ { { name, { a = true, b = true }, { v = 2 } } } }, query) })
+        end)
+      end
+    end
+
     -- The column, the key that creates the row, a key that must find it, and the databases on which it does.
     for _, case in ipairs {
       { "CHAR(1)", true, true, "hsqldb" }, { "CHAR(1)", false, false, "hsqldb" },

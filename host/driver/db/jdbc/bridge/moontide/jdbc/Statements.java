@@ -25,6 +25,8 @@ final class Statements {
     private static final Set<Integer> WHOLE = Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT);
     /** HSQLDB's state for a statement that DDL has invalidated. */
     private static final String INVALID = "07502";
+    /** H2's state for text that it cannot read as the type of the compared value. */
+    private static final String NOT_CONVERTIBLE = "22018";
 
     private record Key(Sql sql, List<String> types) {}
 
@@ -142,12 +144,12 @@ final class Statements {
     }
 
     private static int countSpellings(Plan plan, Object[] row) {
-        int count = 1;
+        int flags = 0;
 
         for (int i = 0; i < plan.order.length; i++)
-            if (plan.targets[i].text != null && plan.order[i] > 0)
-                count = Math.max(count, plan.targets[i].text.countSpellings(row[plan.order[i] - 1]));
-        return count;
+            if (plan.targets[i].text != null && plan.order[i] > 0 && plan.targets[i].text.isFlag(row[plan.order[i] - 1]))
+                flags++;
+        return TextKey.countSpellings(flags);
     }
 
     /** Unless `spelling` is NO_KEY, the compared values are the key of one row. */
@@ -256,10 +258,15 @@ final class Statements {
         int spellings = attempt(sql, typesOf(row), plan -> countSpellings(plan, row));
 
         for (int spelling = 0; spelling < spellings; spelling++) {
-            Statement result = runOne(sql, row, spelling);
+            try {
+                Statement result = runOne(sql, row, spelling);
 
-            if (sql.writes() ? result.getUpdateCount() != 0 : result.getResultSet().next())
-                return true;
+                if (sql.writes() ? result.getUpdateCount() != 0 : result.getResultSet().next())
+                    return true;
+            } catch (SQLException failure) {
+                if (spelling != TextKey.MIXED || !NOT_CONVERTIBLE.equals(failure.getSQLState()))
+                    throw failure;
+            }
         }
         return false;
     }

@@ -12,19 +12,25 @@ record TextKey(Engine engine, boolean padded, int width) {
         {"TRUE", "FALSE"}, {"true", "false"}, {"1", "0"}, {"Y", "N"}, {"T", "F"}, {"y", "n"}, {"t", "f"},
         {"True", "False"}, {"YES", "NO"}, {"yes", "no"}, {"Yes", "No"},
     };
+    /** Several flags may differ in their spelling. There are too many combinations, so H2 converts the columns. */
+    static final int MIXED = H2_BOOLEANS.length;
 
     static boolean isText(int type) {
         return type == Types.CHAR || type == Types.VARCHAR;
     }
 
-    int countSpellings(Object key) {
-        return key instanceof Boolean && engine == Engine.H2 ? H2_BOOLEANS.length : 1;
+    static int countSpellings(int flags) {
+        return flags == 0 ? 1 : flags == 1 ? H2_BOOLEANS.length : MIXED + 1;
+    }
+
+    boolean isFlag(Object key) {
+        return key instanceof Boolean && engine == Engine.H2;
     }
 
     /** A key with only one spelling ignores `spelling`. */
     Object spell(Object key, int spelling) {
         if (key instanceof Boolean truth && engine == Engine.H2)
-            return fit(H2_BOOLEANS[spelling][truth ? 0 : 1]);
+            return spelling == MIXED ? key : fit(H2_BOOLEANS[spelling][truth ? 0 : 1]);
         if (key instanceof Boolean truth && padded && width == 1)
             return truth ? "1" : "0";
         return key instanceof String || key instanceof Number || key instanceof Boolean ? fit(key.toString()) : key;
