@@ -280,8 +280,8 @@ static enum status work_deadline(void *arg, struct saga_batch *batch,
         saga.deadline++;
     if (saga.deadline < d->ndeadlines)
         return saga_batch_call(batch, slot, &call, &saga, failure, diag);
-    if (saga_declared_suspends(batch->suspended_deadlines,
-                               saga_request_handler(deadline))) {
+    if (saga_declared_lists(batch->suspended_deadlines,
+                            saga_request_handler(deadline))) {
         failure_set(
             failure, false, "rollback",
             "only later scripts handle this deadline; deploy them again");

@@ -20,6 +20,21 @@ const char *saga_declared_key(struct text step, struct arena *arena)
     return arena_string(arena, text_of(key));
 }
 
+const char *saga_declared_replies(const char *entry, const char *mark)
+{
+    return entry != NULL && strncmp(entry, mark, strlen(mark)) == 0
+               ? entry + strlen(mark)
+               : NULL;
+}
+
+bool saga_declared_passes(const struct declaration *d, const char *replies)
+{
+    for (size_t i = 0; i < d->nstored; i++)
+        if (saga_declared_lists(replies, d->stored[i]))
+            return false;
+    return replies != NULL && !declaration_reads(d, DECLARATION_ANY_TYPE);
+}
+
 static bool is_state(struct text word, enum saga_step_state state)
 {
     return text_equal(word, text_of(saga_step_state_word(state)));
@@ -110,13 +125,14 @@ enum status saga_declared_needs(struct db *db, const struct declaration *d,
 static void judge(struct saga_declared *s, const struct saga_need *need,
                   const char *entry)
 {
-    const bool removable = entry != NULL &&
-                           strcmp(entry, SAGA_DECLARED_REQUIRED) != 0 &&
-                           !need->awaits_confirmation &&
+    const char *kept = saga_declared_replies(entry, SAGA_DECLARED_SUSPENDED);
+    const char *replies = kept != NULL ? kept
+                                       : saga_declared_replies(
+                                             entry, SAGA_DECLARED_REMOVABLE);
+    const bool removable = replies != NULL && !need->awaits_confirmation &&
                            s->declaration->nsteps > 0;
-    const bool suspended = removable &&
-                           (s->suspends ||
-                            strcmp(entry, SAGA_DECLARED_SUSPENDED) == 0);
+    const bool suspended = removable && (s->suspends || kept != NULL) &&
+                           saga_declared_passes(s->declaration, replies);
 
     if (removable && !need->awaits_reply)
         return;
@@ -168,7 +184,7 @@ void saga_declared_free(struct saga_declared *s)
     buffer_free(&s->suspended);
 }
 
-bool saga_declared_suspends(const char *json, struct text handler)
+bool saga_declared_lists(const char *json, struct text wanted)
 {
     struct buffer name = BUFFER_EMPTY;
     struct json_members items;
@@ -183,7 +199,7 @@ bool saga_declared_suspends(const char *json, struct text handler)
            item.kind == JSON_STRING) {
         buffer_clear(&name);
         json_decode_string(item, &name);
-        found = text_equal(buffer_text(&name), handler);
+        found = text_equal(buffer_text(&name), wanted);
     }
     buffer_free(&name);
     return found;

@@ -5,7 +5,8 @@
  *
  * A step with nothing to undo is the exception. A saga that has finished it no
  * longer needs it. A rollback also suspends it: only the sagas that await it
- * wait, because a rollback keeps the replies that it passes.
+ * wait, because a rollback keeps the replies that it passes. Scripts that read
+ * such a reply for another purpose would consume it, so they must not run.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_DECLARED_H
 #define HOST_MODEL_SAGA_SAGA_DECLARED_H
@@ -15,13 +16,21 @@
 #include "model/saga/saga_steps.h"
 #include "store/schema/names.h"
 
-/* The values of a step's entry in the manifest, which outlasts the step. */
+/* A step's entry in the manifest outlasts the step. Its value is one of these
+ * marks, followed by a JSON array of the replies to the step's command. */
 #define SAGA_DECLARED_REQUIRED  "required step" /* compensated, or the pivot */
 #define SAGA_DECLARED_REMOVABLE "removable step"
 #define SAGA_DECLARED_SUSPENDED "suspended step"
 
 /** The key of that entry. It lives in `arena`. */
 const char *saga_declared_key(struct text step, struct arena *arena);
+
+/** Returns the replies of an entry that has the mark, and otherwise NULL. */
+const char *saga_declared_replies(const char *entry, const char *mark);
+
+/** Whether `replies` is not NULL, and the declaration reads none of them. */
+bool saga_declared_passes(const struct declaration *declaration,
+                          const char *replies);
 
 /** The sagas that have one step in one state. */
 struct saga_need {
@@ -67,8 +76,8 @@ void saga_declared_describe(struct text saga_id, struct text step,
  * has removed. */
 #define SAGA_DECLARED_DEADLINES "suspended-deadlines"
 
-/** Whether such an array, which may be NULL, has the handler. */
-bool saga_declared_suspends(const char *json, struct text handler);
+/** Whether a JSON array of the manifest, which may be NULL, has the name. */
+bool saga_declared_lists(const char *json, struct text wanted);
 
 bool saga_declared_has_deadline(const struct declaration *declaration,
                                 struct text name);

@@ -132,8 +132,13 @@ enum status host_end_stalls(struct host *host, struct diag *diag)
         if (!hosted->stalled || now < hosted->stalled_until)
             continue;
         hosted->stalled = false;
-        status = host_handle_error(host, hosted, begin_again(host, hosted),
-                                   diag);
+        status = begin_again(host, hosted);
+        if (status == STATUS_OK)
+            status = adoption_claim(host->app, hosted->declared.declaration,
+                                    &hosted->error);
+        if (status == STATUS_OK && hosted->absence.adopted)
+            hosted->stall_logged = STATUS_OK;
+        status = host_handle_error(host, hosted, status, diag);
         hosted->stalled |= status != STATUS_OK;
         if (status != STATUS_OK)
             return status;

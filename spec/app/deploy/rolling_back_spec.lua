@@ -272,6 +272,54 @@ dialect.each(function(database)
       assert.equal(8, select(2, app:ok(on("old", "sagas", "list", "c", "--state", "completed")):gsub("k%d", "")))
     end)
 
+    it("gives a saga to the newer scripts once no saga needs the step that they lack", function()
+      local function sent(step) return app:count(("SAGA_STEPS WHERE step_name = '%s'"):format(step)) end
+      start("old", saga "greet charge")
+      start_sagas()
+      start("new", saga "charge")
+      await_log("new", "is no longer declared")
+      append "Done_greet"
+      await_log("new", "continuing with this host's code")
+      for i = 9, 16 do app:append { { aggregate_id = "k" .. i, type = "Paid" } } end
+      wait(function() return app:count "SAGA_INSTANCES" == 16 end)
+      assert.same({ 8, 16 }, { sent "greet", sent "charge" })
+    end)
+
+    it("does not take the return of the awaited scripts for a rollback", function()
+      start("old", listener "Paid = note, Cancelled = note")
+      start("new", BOTH)
+      stop "new"
+      await_log("old", "continuing with this host's code")
+      write("other", PAID)
+      assert.matches("become dead letters", app:moontide(on("other", "plan")).out)
+      assert.not_matches("become dead letters", app:ok(on("new", "plan")))
+    end)
+
+    for name, scripts in pairs {
+      ["a renamed step"] = { (saga("greet charge"):gsub('"greet"', '"wave"')) },
+      ["a replaced step"] = { saga "wave charge" },
+      ["a step whose reply had a handler"] = { saga("charge", "on = { Done_greet = function() end }") },
+      ["a step that returns under another name"] = { saga "charge", (saga("greet charge"):gsub('"greet"', '"wave"')) },
+    } do
+      it("loses no reply to " .. name, function()
+        write("old", scripts[1])
+        write("new", saga "greet charge")
+        app:ok(on("old", "run", "--until-idle"))
+        append "Paid"
+        app:ok(on("new", "run", "--until-idle"))
+        if scripts[2] then
+          app:ok(on("old", "run", "--until-idle"))
+          write("old", scripts[2])
+        end
+        append("Done_greet", "Done_charge")
+        assert.matches("would stall: step 'greet'", app:moontide(on("old", "plan")).out)
+        assert.matches("step 'greet' .* is no longer declared", app:moontide(on("old", "run", "--until-idle")).err)
+        app:ok(on("new", "run", "--until-idle"))
+        assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+        assert.equal(8, select(2, app:ok(on("new", "sagas", "list", "c", "--outcome", "completed")):gsub("k%d", "")))
+      end)
+    end
+
     it("suspends an added step when the old host restarts, and adopts no saga before that #slow", function()
       start("old", saga "charge")
       start("new", saga "greet charge")

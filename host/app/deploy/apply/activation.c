@@ -290,7 +290,7 @@ static enum status suspend_deadlines(struct activations *all,
     const struct declaration *d = activation->declaration;
     const struct removed_deadlines removed = removed_deadlines_of(
         &all->manifest, d,
-        dropped_types_by_rollback(&all->release, &activation->former),
+        dropped_types_by_rollback(&all->release, &activation->former, d),
         &all->arena);
     struct state_row entry = {.name = d->name, .key = SAGA_DECLARED_DEADLINES};
     struct buffer json = BUFFER_EMPTY;

@@ -64,6 +64,16 @@ static void await_deadlines(struct activations *all,
             list[awaited->count++] = names[i];
 }
 
+static bool is_deployed_saga(const struct activations *all,
+                             const struct declaration *d)
+{
+    const char *version = manifest_get(&all->manifest, d->name,
+                                       MANIFEST_VERSION);
+
+    return d->kind == DECLARATION_SAGA && version != NULL &&
+           strcmp(version, d->version) == 0;
+}
+
 /* Whether the scripts may take the consumer. If so, it sets the types that they
  * await. */
 static bool fits(struct activations *all, struct activation *activation,
@@ -75,6 +85,8 @@ static bool fits(struct activations *all, struct activation *activation,
                                        &all->arena};
     const bool later = all->release.number > former->release;
 
+    if (former->owner.role == OWNER_ANY)
+        return is_deployed_saga(all, d);
     if (owner_allows(&former->owner, d->version) ||
         former->owner.role == OWNER_RETIRED ||
         release_is_displaced(&all->release))
@@ -178,6 +190,16 @@ static enum status record_stop(struct application *app,
     return status;
 }
 
+static const char *cause_of(const struct release *release,
+                            const struct predecessor *former)
+{
+    if (former->owner.role == OWNER_ANY)
+        return "no saga needs a removed step any longer";
+    return former->known && release->number > former->release
+               ? "earlier scripts owned it"
+               : "no host runs the code that was deployed last";
+}
+
 enum status adoption_try(struct application *app, const struct declaration *d,
                          const char *reason, struct adoption *adoption,
                          struct diag *diag)
@@ -213,10 +235,7 @@ enum status adoption_try(struct application *app, const struct declaration *d,
     if (adoption->adopted)
         log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
                   "%s; continuing with this host's code%s",
-                  known.release.number > activation.former.release &&
-                          activation.former.known
-                      ? "earlier scripts owned it"
-                      : "no host runs the code that was deployed last",
+                  cause_of(&known.release, &activation.former),
                   activation.awaited.count > 0
                       ? " until an event arrives that only that code handles"
                       : "");
@@ -227,4 +246,19 @@ enum status adoption_try(struct application *app, const struct declaration *d,
         return status;
     *diag = why;
     return STATUS_REFUSED;
+}
+
+enum status adoption_claim(struct application *app, const struct declaration *d,
+                           struct diag *diag)
+{
+    const struct consumer_name name = {declaration_consumer_type(d), d->name};
+    struct adoption adoption = {.since = 0};
+    struct owner owner = {.role = OWNER_NONE};
+    enum status status = STATUS_OK;
+
+    if (d->kind == DECLARATION_SAGA)
+        status = owner_read(app->db, &name, &owner, diag);
+    return status == STATUS_OK && owner.role == OWNER_ANY
+               ? adoption_try(app, d, NULL, &adoption, diag)
+               : status;
 }

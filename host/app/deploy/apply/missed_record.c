@@ -209,7 +209,7 @@ static enum status open_source(struct reader *r, const struct moves *m,
                  is_outdated(m, p, range, r->ranges.source))
             status = end_as_warning(r, range, diag);
     }
-    if (!changes || !dropped_types_by_rollback(&m->release, &p->former))
+    if (!changes || !dropped_types_by_rollback(&m->release, &p->former, p->d))
         return status;
     for (size_t i = 0; status == STATUS_OK && i < p->former.ntypes; i++)
         status = open_range(r, m, p, p->former.types[i], diag);

@@ -33,9 +33,20 @@ bool step_suspension_is_due(const struct activations *all,
                             const struct activation *activation)
 {
     /* An acting owner passes no reply. */
-    return all->whole &&
-           removed_steps_are_suspended(&all->release, &activation->former,
-                                       activation->declaration);
+    return all->whole && removed_steps_are_suspended(
+                             &all->release, &all->manifest, &activation->former,
+                             activation->declaration);
+}
+
+static enum status suspend(struct activations *all, struct state_row entry,
+                           const char *replies, struct diag *diag)
+{
+    struct buffer value = BUFFER_EMPTY;
+
+    buffer_printf(&value, SAGA_DECLARED_SUSPENDED "%s", replies);
+    entry.value = arena_string(&all->arena, buffer_text(&value));
+    buffer_free(&value);
+    return manifest_put(&all->state, &all->manifest, &entry, diag);
 }
 
 enum status step_suspension_apply(struct activations *all,
@@ -49,20 +60,19 @@ enum status step_suspension_apply(struct activations *all,
 
     for (size_t i = 0; status == STATUS_OK && i < all->manifest.count; i++) {
         const struct state_row *e = &all->manifest.entries[i];
+        const char *replies = saga_declared_replies(e->value,
+                                                    SAGA_DECLARED_REMOVABLE);
         const struct saga_step_rule *step;
 
         if (strcmp(e->name, d->name) != 0)
             continue;
         step = find_step(d, e->key, &all->arena);
-        if (step == NULL && suspends &&
-            strcmp(e->value, SAGA_DECLARED_REMOVABLE) == 0)
-            status = manifest_put(
-                &all->state, &all->manifest,
-                &(struct state_row){e->name, e->key, SAGA_DECLARED_SUSPENDED},
-                diag);
+        if (step == NULL && suspends && saga_declared_passes(d, replies))
+            status = suspend(all, *e, replies, diag);
         /* The timeout of a retriable step only resends its command. */
         else if (step != NULL && !step->retriable &&
-                 strcmp(e->value, SAGA_DECLARED_SUSPENDED) == 0)
+                 saga_declared_replies(e->value, SAGA_DECLARED_SUSPENDED) !=
+                     NULL)
             status = saga_flow_stop_timeouts(app->db, d->name, step->name,
                                              REASON, diag);
     }

@@ -4,10 +4,13 @@
 #include "base/hash.h"
 
 bool dropped_types_by_rollback(const struct release *release,
-                               const struct predecessor *former)
+                               const struct predecessor *former,
+                               const struct declaration *d)
 {
-    return former->ntypes > former->nread ||
-           release_goes_back(release, former->release);
+    for (size_t i = former->nread; i < former->ntypes; i++)
+        if (!type_change_handles(d, former->types[i]))
+            return true;
+    return release_goes_back(release, former->release);
 }
 
 struct aggregate_set dropped_types_aggregates(const struct moves *m,

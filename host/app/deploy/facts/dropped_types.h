@@ -8,9 +8,11 @@
 #include "app/deploy/facts/moves.h"
 #include "engine/rows/missed_range.h"
 
-/** Whether the deployment is a rollback for this consumer. */
+/** Whether the deployment is a rollback for this consumer: it goes back to
+ * earlier scripts, or it lacks a type that an acting owner awaits. */
 bool dropped_types_by_rollback(const struct release *release,
-                               const struct predecessor *former);
+                               const struct predecessor *former,
+                               const struct declaration *declaration);
 
 /** The aggregates for which a declared consumer loses one of its predecessor's
  * types in the source, and which no other consumer takes. */

@@ -114,6 +114,27 @@ static void write_replies(struct text step, const struct text *types,
     }
 }
 
+static const char *describe_step(const struct saga_step_rule *r,
+                                 struct arena *arena)
+{
+    const size_t nsucceeds = r->forward.nsucceeds;
+    struct buffer entry = BUFFER_EMPTY;
+    const char *kept;
+
+    buffer_printf(&entry, "%s[",
+                  r->compensated || r->pivot ? SAGA_DECLARED_REQUIRED
+                                             : SAGA_DECLARED_REMOVABLE);
+    for (size_t i = 0; i < nsucceeds + r->nfails; i++) {
+        buffer_append_string(&entry, i > 0 ? "," : "");
+        json_write_string(&entry, i < nsucceeds ? r->forward.succeeds[i]
+                                                : r->fails[i - nsucceeds]);
+    }
+    buffer_append_char(&entry, ']');
+    kept = arena_string(arena, buffer_text(&entry));
+    buffer_free(&entry);
+    return kept;
+}
+
 static void add_steps(struct manifest *manifest, struct arena *arena,
                       const struct declaration *d)
 {
@@ -124,8 +145,7 @@ static void add_steps(struct manifest *manifest, struct arena *arena,
         const struct saga_step_rule *r = &d->steps[i];
 
         add(manifest, arena, d->name, saga_declared_key(r->name, arena),
-            r->compensated || r->pivot ? SAGA_DECLARED_REQUIRED
-                                       : SAGA_DECLARED_REMOVABLE);
+            describe_step(r, arena));
         write_replies(r->name, r->forward.succeeds, r->forward.nsucceeds,
                       &list);
         write_replies(r->name, r->fails, r->nfails, &list);

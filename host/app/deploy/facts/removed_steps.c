@@ -2,14 +2,36 @@
 
 #include "app/deploy/facts/progress.h"
 
+static bool restores_step(const struct manifest *stored,
+                          const struct declaration *d)
+{
+    struct arena arena = ARENA_EMPTY;
+    size_t count;
+    const struct text *pairs = manifest_list_read(
+        manifest_get(stored, d->name, MANIFEST_REPLIES), &arena, &count);
+    bool restores = false;
+
+    for (size_t i = 0; !restores && i < d->nsteps; i++) {
+        const struct saga_step_rule *r = &d->steps[i];
+
+        restores = r->forward.nsucceeds + r->back.nsucceeds > 0;
+        for (size_t k = 0; k < count; k += 2)
+            restores &= !text_equal(pairs[k], r->name);
+    }
+    arena_free(&arena);
+    return restores;
+}
+
 bool removed_steps_are_suspended(const struct release *release,
+                                 const struct manifest *stored,
                                  const struct predecessor *former,
                                  const struct declaration *d)
 {
     for (size_t i = 0; i < d->nsources; i++)
         if (!progress_can_search(d->sources[i]))
             return false;
-    return former->known && release_goes_back(release, former->release);
+    return former->known && release_goes_back(release, former->release) &&
+           !restores_step(stored, d);
 }
 
 struct saga_declared removed_steps_of(const struct application *app,

@@ -10,8 +10,10 @@
 #include "model/saga/saga_declared.h"
 
 /** Only a rollback keeps the replies that it passes, and only those of a source
- * that can be searched. */
+ * that can be searched. It must not also restore a step that has a reply: sagas
+ * would come to await both steps, and then neither release could run. */
 bool removed_steps_are_suspended(const struct release *release,
+                                 const struct manifest *stored,
                                  const struct predecessor *former,
                                  const struct declaration *declaration);
 

@@ -17,7 +17,8 @@ static enum status check_steps(const struct saga_names *s, struct diag *diag)
     struct plan *plan = s->plan;
     struct saga_declared steps = removed_steps_of(
         plan->app, s->stored,
-        removed_steps_are_suspended(&plan->release, s->former, s->stored));
+        removed_steps_are_suspended(&plan->release, &plan->previous, s->former,
+                                    s->stored));
     enum status status = saga_declared_inspect(&steps, diag);
 
     if (steps.missing.len > 0)
@@ -194,7 +195,7 @@ static enum status check_deadlines(const struct saga_names *s,
     const struct text *names = manifest_list_read(s->deadlines, &s->plan->arena,
                                                   &count);
     const bool is_rollback = dropped_types_by_rollback(&s->plan->release,
-                                                       s->former);
+                                                       s->former, s->stored);
     enum status status = check_suspended(s, is_rollback, diag);
 
     for (size_t i = 0; status == STATUS_OK && !is_rollback && i < count; i++)

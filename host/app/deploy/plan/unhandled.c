@@ -174,11 +174,11 @@ enum status unhandled_inspect(struct plan *plan, const struct declaration *d,
                  "handles the messages that only the former ones have",
                  title);
     else if (*dropped != '\0' &&
-             (waiting || dropped_types_by_rollback(&m->release, &p->former)))
+             (waiting || dropped_types_by_rollback(&m->release, &p->former, d)))
         plan_add(plan, CHANGE_UNHANDLED, d->name,
                  "%s no longer handles %s, so it passes such events%s; %s",
                  title, dropped, waiting ? ", of which some are waiting" : "",
-                 dropped_types_by_rollback(&m->release, &p->former)
+                 dropped_types_by_rollback(&m->release, &p->former, d)
                      ? "they become dead letters when the handler returns"
                      : "deploying the handler again will not apply them");
     return status;

@@ -1,4 +1,5 @@
 --- A step with nothing to undo is rolled out and back, at a random place among the others, while sagas are active.
+-- If it replaces a step, or the old scripts read its reply, the saga type stalls while a saga awaits a missing step.
 local kit = require "kit"
 
 local SCRIPT = [[
@@ -8,13 +9,23 @@ for name in ("$names"):gmatch "%a+" do
     compensate = false }
 end
 return { moontide.publisher "out" { to = "stdout:" },
-  moontide.saga "order" { id = moontide.by "order", starts = { "Placed" }, steps = steps } }]]
+  moontide.saga "order" { id = moontide.by "order", starts = { "Placed" }, steps = steps,
+    on = $on } }]]
 
 local OLD, NEW = { "pay", "ship" }, { "pay", "ship" }
-table.insert(NEW, math.random(3), "greet")
+local PLACE, CHANGE = math.random(3), kit.pick { "adds", "adds", "replaces", "takes a type" }
+table.insert(NEW, PLACE, "greet")
+if CHANGE == "replaces" then table.insert(OLD, PLACE, "wave") end
 local steps, orders, commands, actions = OLD, {}, {}, {}
-kit.script(SCRIPT, { names = table.concat(steps, " ") })
-kit.start()
+
+---@param names string[]
+local function start(names)
+  local handles = names == OLD and CHANGE == "takes a type"
+  kit.script(SCRIPT, { names = table.concat(names, " "), on = handles and '{ ["greet.Done"] = function() end }' or "nil" })
+  kit.start()
+end
+
+start(OLD)
 kit.run()
 
 ---@param order table
@@ -75,10 +86,23 @@ function actions.advance()
   end
 end
 
+--- The replies that arrive during a stall are applied when the former scripts return.
+---@param names string[]
+local function stall(names)
+  start(names)
+  actions.reply()
+  local _, why = pcall(kit.run)
+  kit.same("the stall", "is no longer declared", tostring(why):match "is no longer declared" or tostring(why))
+  start(steps)
+end
+
 function actions.deploy()
-  steps = steps == OLD and NEW or OLD
-  kit.script(SCRIPT, { names = table.concat(steps, " ") })
-  kit.start()
+  local names = steps == OLD and NEW or OLD
+  for _, order in ipairs(orders) do
+    if CHANGE ~= "adds" and (order.awaits == "greet" or order.awaits == "wave") then return stall(names) end
+  end
+  steps = names
+  start(steps)
   for _, order in ipairs(orders) do
     if is_suspended(order) then order.times_out = false end
   end
