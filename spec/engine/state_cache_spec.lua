@@ -1,5 +1,5 @@
 -- A busy keyed projection predicts its rows from its own earlier writes.
--- Tags: #cheap-sqlite
+-- Tags: #cheap-sqlite #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

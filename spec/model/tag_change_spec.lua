@@ -1,4 +1,5 @@
 -- No change of the scripts or of `strict` lets a decision accept a value twice.
+-- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local tagged = require "spec.support.tagged"

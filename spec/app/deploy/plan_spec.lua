@@ -1,4 +1,5 @@
 -- A start, a reload and `moontide plan` reach the same finding for each change, with the verdicts of the manual.
+-- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,4 +1,5 @@
 -- Edits and rollbacks that leave stored data without the code that reads it.
+-- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,3 +1,4 @@
+-- Tags: #full-mysql
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 local process = require "spec.support.process"
