@@ -7,4 +7,7 @@
 
 #define MANIFEST_KIND "manifest"
 
+/* The key for the version of the declaration that was deployed last. */
+#define MANIFEST_VERSION "version"
+
 #endif

@@ -99,8 +99,9 @@ struct applier_ops {
     bool needs_whole_pages;
     /** Optional. Checks that the declaration fits the stored data, before the
      * first batch and after each takeover. Runs in a transaction. REFUSED:
-     * nothing may be applied. */
-    enum status (*fits)(void *self, struct db *db, struct diag *diag);
+     * nothing may be applied. `unowned` means OWNER_ANY (owner.h). */
+    enum status (*fits)(void *self, struct db *db, bool unowned,
+                        struct diag *diag);
     /** Optional. Whether the consumer declares this table. If a declared table
      * is missing, the error is not attributed to a message. */
     bool (*owns)(void *self, const char *table);

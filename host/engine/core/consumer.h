@@ -187,6 +187,7 @@ struct consumer_declaration {
     bool unchecked;    /* must be compared with the stored declaration again */
     bool joins;        /* see consumer_join */
     bool superseded;   /* another version owns the consumer */
+    bool unowned;      /* the owner's role is OWNER_ANY */
 };
 
 /** The types that only the absent owner handles. Written by acting_owner.c. */

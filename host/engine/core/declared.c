@@ -112,11 +112,13 @@ enum status declared_owns(struct consumer *c, struct diag *diag)
     struct owner owner;
     enum status status;
 
+    c->declaration.unowned = false;
     if (env->instance == NULL || env->deploying)
         return STATUS_OK;
     status = owner_read(env->db, &c->name, &owner, diag);
     if (status != STATUS_OK)
         return status;
+    c->declaration.unowned = owner.role == OWNER_ANY;
     c->declaration.superseded = !owner_allows(&owner, c->declaration.version) ||
                                 (c->declaration.joins &&
                                  owner.consumer_id[0] == '\0');
@@ -196,7 +198,8 @@ static enum status check_fits(const struct consumer *c, struct diag *diag)
 
     return applier->ops->fits == NULL
                ? STATUS_OK
-               : applier->ops->fits(applier->self, c->env->db, diag);
+               : applier->ops->fits(applier->self, c->env->db,
+                                    c->declaration.unowned, diag);
 }
 
 enum status declared_check_again(struct consumer *c, struct diag *diag)

@@ -9,6 +9,7 @@
  * "AFTER UPTO", then each edge as "KEY COUNT POSITION...", then the type and
  * its exceptions as "LENGTH:TEXT". Aggregates may follow in that form, after
  * "=" (only these) or "^" (all others), and then "!ATTEMPTS SUSPECT_THROUGH".
+ * A deferred range ends with "?".
  *
  * Moontide 0.5.0 shares the first kind, and knows only "AFTER UPTO". If it
  * deploys the handler, it drops the edges, and the range becomes inexact. It
@@ -90,6 +91,7 @@ static struct missed_range parse(const struct state_row *row, bool closed,
         r.attempts = strtoll(rest + 1, &rest, 10);
         r.suspect_through = strtoll(rest, &rest, 10);
     }
+    r.deferred = *rest == '?';
     r.phase = closed ? MISSED_CLOSED : count > 0 ? MISSED_OPEN : MISSED_INEXACT;
     if (count > 0) {
         r.type = types[0];
@@ -162,6 +164,8 @@ enum status missed_range_put(const struct missed_ranges *all,
     if (closed && r->suspect_through > r->after)
         buffer_printf(&value, "!%" PRId64 " %" PRId64, r->attempts,
                       r->suspect_through);
+    if (r->phase == MISSED_OPEN && r->deferred)
+        buffer_append_char(&value, '?');
     status = state_table_put(all->state, closed ? KIND_CLOSED : KIND,
                              name_of(all), key_of(r), value.data, diag);
     buffer_free(&value);

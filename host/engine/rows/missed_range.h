@@ -35,6 +35,8 @@ struct missed_range {
     enum missed_phase phase;
     /* The handler has stayed, but lost the aggregates. */
     bool narrowed;
+    /* The rollback cannot run yet, so hosts with the handler may continue. */
+    bool deferred;
     /* Of a closed or narrowed range. A type has only one other range. */
     const char *id;
     struct text type;          /* ends with NUL; may be "*" */

@@ -26,16 +26,26 @@ static const struct declaration *declaration_of(const struct saga *s)
 }
 
 static enum status check_steps(struct saga_batch *b, struct db *db,
-                               struct diag *diag)
+                               bool unowned, struct diag *diag)
 {
     const struct declaration *d = b->options.declaration;
     struct saga_declared steps = {
         .db = db, .names = b->options.names, .declaration = d};
+    struct saga_deployed deployed = {false, false};
     enum status status = saga_declared_inspect(&steps, diag);
 
     if (status == STATUS_OK && steps.missing.len > 0)
         status = diag_set(diag, STATUS_REFUSED, "%s:%d: %s", d->file, d->line,
                           steps.missing.data);
+    if (status == STATUS_OK && unowned)
+        status = saga_declared_deployed(&steps, &deployed, diag);
+    /* Only an owner's passed events are recorded (missed_range.h). */
+    if (deployed.is_own)
+        status = diag_set(
+            diag, STATUS_REFUSED,
+            "%s:%d: saga '%s' lacked a step when it was deployed, and "
+            "continues when it has taken over from the former scripts",
+            d->file, d->line, d->name);
     b->has_suspended = steps.suspended.len > 0;
     saga_declared_free(&steps);
     if (status == STATUS_OK && d->nsteps > 1)
@@ -44,7 +54,8 @@ static enum status check_steps(struct saga_batch *b, struct db *db,
                                : status;
 }
 
-static enum status saga_fits(void *self, struct db *db, struct diag *diag)
+static enum status saga_fits(void *self, struct db *db, bool unowned,
+                             struct diag *diag)
 {
     struct saga *s = self;
     enum status status = saga_table_check(db, s->batch.options.names,
@@ -53,7 +64,8 @@ static enum status saga_fits(void *self, struct db *db, struct diag *diag)
 
     if (status == STATUS_OK)
         status = saga_association_store_check(db, declaration_of(s), diag);
-    return status == STATUS_OK ? check_steps(&s->batch, db, diag) : status;
+    return status == STATUS_OK ? check_steps(&s->batch, db, unowned, diag)
+                               : status;
 }
 
 static bool lacks_handler(const struct declaration *d,

@@ -178,6 +178,25 @@ enum status saga_declared_inspect(struct saga_declared *s, struct diag *diag)
     return status;
 }
 
+enum status saga_declared_deployed(const struct saga_declared *s,
+                                   struct saga_deployed *deployed,
+                                   struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct state_table state;
+    const char *version = NULL;
+    enum status status = state_table_open(&state, s->db, s->names, diag);
+
+    if (status == STATUS_OK)
+        status = state_table_get(&state, MANIFEST_KIND, s->declaration->name,
+                                 MANIFEST_VERSION, &arena, &version, diag);
+    deployed->is_own = version != NULL &&
+                       strcmp(version, s->declaration->version) == 0;
+    deployed->is_other = version != NULL && !deployed->is_own;
+    arena_free(&arena);
+    return status;
+}
+
 void saga_declared_free(struct saga_declared *s)
 {
     buffer_free(&s->missing);

@@ -63,6 +63,16 @@ enum status saga_declared_inspect(struct saga_declared *saga,
                                   struct diag *diag) MUST_CHECK;
 void saga_declared_free(struct saga_declared *saga);
 
+/** Both are false if no deployment is recorded. */
+struct saga_deployed {
+    bool is_own, is_other;
+};
+
+/** Compares the declaration with the one that was deployed last. */
+enum status saga_declared_deployed(const struct saga_declared *saga,
+                                   struct saga_deployed *deployed,
+                                   struct diag *diag) MUST_CHECK;
+
 /** Whether a row awaits a reply to a step or compensation that is no longer
  * declared. */
 bool saga_declared_lacks(const struct saga_steps *steps,

@@ -103,7 +103,8 @@ static enum status begin_again(struct host *host, struct host_consumer *hosted)
 {
     enum status status = STATUS_OK;
 
-    if (hosted->declared.consumer.declaration.superseded)
+    if (hosted->declared.consumer.declaration.superseded ||
+        hosted->declared.consumer.declaration.unowned)
         status = adoption_try(host->app, hosted->declared.declaration,
                               host_rollback_reason(host), &hosted->absence,
                               &hosted->error);
@@ -133,9 +134,6 @@ enum status host_end_stalls(struct host *host, struct diag *diag)
             continue;
         hosted->stalled = false;
         status = begin_again(host, hosted);
-        if (status == STATUS_OK)
-            status = adoption_claim(host->app, hosted->declared.declaration,
-                                    &hosted->error);
         if (status == STATUS_OK && hosted->absence.adopted)
             hosted->stall_logged = STATUS_OK;
         status = host_handle_error(host, hosted, status, diag);

@@ -285,6 +285,39 @@ dialect.each(function(database)
       assert.same({ 8, 16 }, { sent "greet", sent "charge" })
     end)
 
+    it("takes a saga back from stalled scripts with a reload", function()
+      start("old", saga "greet charge")
+      start_sagas()
+      start("new", saga "charge")
+      await_log("new", "is no longer declared")
+      assert.matches("nothing has changed", app:ok(on("new", "reload", "--accept")))
+      assert.matches("took back .* %(and 1 more%)", app:ok(on("old", "reload", "--accept")))
+      assert.matches("nothing has changed", app:ok(on("old", "reload")))
+    end)
+
+    for name, takes_over in pairs { ["stays stalled"] = false, ["takes over later"] = true } do
+      it("repeats no event that the newer host handled during a rollback that " .. name, function()
+        start("old", saga "charge")
+        start("new", (saga("greet charge", ADDED):gsub("false", '{ command = "Undo", succeeds = "Undone" }', 1)))
+        start_sagas()
+        app:ok(on("old", "reload", "--accept"))
+        append "Noted"
+        await_seen("Noted", 8)
+        assert.not_matches("passed events", app:moontide(on("old", "status")).out)
+        if takes_over then
+          append("Done_greet", "Done_charge")
+          await_log("old", "no saga needs a removed step")
+          app:append { { aggregate_id = "k9", type = "Paid" }, { aggregate_id = "k9", type = "Noted" } }
+          await.position(hosts.old, app.db, 34)
+        end
+        stop "new"
+        stop "old"
+        app:ok(on("new", "run", "--until-idle"))
+        assert.equal(8, seen "Noted")
+        assert.equal(takes_over and 1 or 0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+      end)
+    end
+
     it("does not take the return of the awaited scripts for a rollback", function()
       start("old", listener "Paid = note, Cancelled = note")
       start("new", BOTH)

@@ -3,6 +3,8 @@
  * wait until no instance has run it for two heartbeats. Both need the same
  * sources, key text and tables, and no handler may move between consumers.
  * fits() is tested without a lock, and again under the checkpoint locks.
+ * Scripts that lacked a saga's step when they were deployed also adopt it, as
+ * soon as no saga needs the step.
  *
  * Invariant: older scripts that adopt a consumer pass no event that only the
  * absent owner handles. They become its acting owner, which stores those types
@@ -246,19 +248,4 @@ enum status adoption_try(struct application *app, const struct declaration *d,
         return status;
     *diag = why;
     return STATUS_REFUSED;
-}
-
-enum status adoption_claim(struct application *app, const struct declaration *d,
-                           struct diag *diag)
-{
-    const struct consumer_name name = {declaration_consumer_type(d), d->name};
-    struct adoption adoption = {.since = 0};
-    struct owner owner = {.role = OWNER_NONE};
-    enum status status = STATUS_OK;
-
-    if (d->kind == DECLARATION_SAGA)
-        status = owner_read(app->db, &name, &owner, diag);
-    return status == STATUS_OK && owner.role == OWNER_ANY
-               ? adoption_try(app, d, NULL, &adoption, diag)
-               : status;
 }

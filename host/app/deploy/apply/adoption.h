@@ -26,10 +26,4 @@ enum status adoption_try(struct application *app,
                          const char *reason, struct adoption *adoption,
                          struct diag *diag) MUST_CHECK;
 
-/** Call it when a stall ends. If these scripts were deployed last, but left a
- * saga to any version because they lacked a step, they become its owner. */
-enum status adoption_claim(struct application *app,
-                           const struct declaration *declaration,
-                           struct diag *diag) MUST_CHECK;
-
 #endif

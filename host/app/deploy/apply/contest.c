@@ -20,6 +20,7 @@
 
 #include "app/deploy/apply/activation.h"
 #include "app/deploy/facts/later_hosts.h"
+#include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/facts/script_record.h"
 #include "app/deploy/plan/consumer_rename.h"
 #include "app/feature.h"
@@ -53,6 +54,8 @@ static enum status add_superseded(struct application *app,
     struct shadow shadow = shadow_step_of(app, d->name);
     struct arena arena = ARENA_EMPTY;
     const char *successor = NULL;
+    const struct saga_declared saga = removed_steps_of(app, d, false);
+    struct saga_deployed deployed = {false, false};
     struct owner owner;
     enum status status = owner_read(app->db, &name, &owner, diag);
 
@@ -61,6 +64,8 @@ static enum status add_superseded(struct application *app,
     else if (status == STATUS_OK && owner.consumer_id[0] == '\0')
         status = consumer_rename_successor(app, app->script, d, &arena,
                                            &successor, diag);
+    else if (status == STATUS_OK && owner.role == OWNER_ANY)
+        status = saga_declared_deployed(&saga, &deployed, diag);
     if (status == STATUS_OK && side_by_side_defers(&shadow, d) &&
         side_by_side_is_previous(&shadow, d)) {
         superseded->switched = d;
@@ -68,7 +73,8 @@ static enum status add_superseded(struct application *app,
         contest_count_superseded(superseded, declaration_consumer_type(d),
                                  d->name);
         status = runners_add(app, &name, &superseded->runners, diag);
-    } else if (status == STATUS_OK && (owner.is_acting || successor != NULL)) {
+    } else if (status == STATUS_OK &&
+               (owner.is_acting || deployed.is_other || successor != NULL)) {
         contest_count_superseded(superseded, declaration_consumer_type(d),
                                  d->name);
     }

@@ -20,6 +20,9 @@
  *
  * A handler that stays with fewer aggregates gets a "narrowed" range for the
  * lost ones. Each aggregate's part ends when the consumer reads it again.
+ *
+ * While a rollback lacks a saga's step, the newer hosts continue (OWNER_ANY).
+ * Its ranges are "deferred": they begin when the saga next gets an owner.
  */
 #include "app/deploy/apply/missed_record.h"
 
@@ -36,6 +39,7 @@ struct reader {
     struct consumer_row row;
     struct progress progress;
     struct missed_ranges ranges;
+    bool defers; /* its new ranges */
 };
 
 /* `d` is a declaration of that source. */
@@ -121,6 +125,7 @@ static enum status open_range(struct reader *r, const struct moves *m,
     struct missed_range range = {
         .phase = MISSED_OPEN,
         .narrowed = narrowed,
+        .deferred = r->defers,
         .type = type,
         .aggregates = narrowed
                           ? dropped_types_narrowed(m, p, type, all->source)
@@ -237,11 +242,13 @@ enum status missed_record_open(struct activations *all, const struct moves *m,
 
     for (size_t i = 0; all->state.writable && i < m->nparties; i++) {
         const struct party *p = &m->parties[i];
-        bool changes = false;
+        enum owner_role role = OWNER_NONE;
+        bool changes;
 
         for (size_t c = 0; c < all->count; c++)
-            changes |= all->list[c].declaration == p->d &&
-                       changes_owner(&all->list[c]);
+            if (all->list[c].declaration == p->d)
+                role = all->list[c].next.role;
+        changes = role != OWNER_NONE;
         if (p->d == NULL || !(changes || all->deployment->accept))
             continue;
         for (size_t s = 0; status == STATUS_OK && s < p->d->nsources; s++) {
@@ -249,6 +256,7 @@ enum status missed_record_open(struct activations *all, const struct moves *m,
 
             status = read_reader(all, p->name, declaration_source(p->d, s), &r,
                                  diag);
+            r.defers = role == OWNER_ANY;
             if (status == STATUS_OK && r.progress.subscribed)
                 status = open_source(&r, m, p, changes, diag);
         }
@@ -328,6 +336,20 @@ static enum status split_unread(const struct reader *r,
                                : status;
 }
 
+static enum status begin_deferred(const struct reader *r,
+                                  const struct activation *activation,
+                                  struct missed_range *range, struct diag *diag)
+{
+    enum status status;
+
+    range->deferred = false;
+    range->after = checkpoints_lowest(&r->progress.checkpoints);
+    range->left = (struct missed_edge){
+        dropped_types_key(activation->declaration), r->progress.checkpoints};
+    status = missed_range_put(&r->ranges, range, diag);
+    return status == STATUS_OK ? fence(r, diag) : status;
+}
+
 static enum status close_range(const struct reader *r,
                                const struct activation *activation,
                                struct missed_range *range, struct diag *diag)
@@ -344,7 +366,13 @@ static enum status close_range(const struct reader *r,
                                                     r->ranges.arena)
                    ? missed_range_delete(&r->ranges, range, diag)
                    : STATUS_OK;
-    if (range->narrowed)
+    if (range->deferred && activation->next.role != OWNER_ANY) {
+        /* Version 0.5.0 has chosen an owner, at an unknown position. */
+        if (activation->former.owner.role != OWNER_ANY)
+            return end_as_warning(r, range, diag);
+        status = begin_deferred(r, activation, range, diag);
+    }
+    if (status == STATUS_OK && range->narrowed)
         status = split_unread(r, range, &any_read, diag);
     if (status != STATUS_OK || !any_read)
         return status;
@@ -427,7 +455,8 @@ static enum status follow_move(struct activations *all, const struct moves *m,
         const struct aggregate_set moved = moved_part(m, move, &rest,
                                                       d->source);
 
-        if (rest.phase == MISSED_INEXACT || aggregate_set_is_empty(moved) ||
+        if (rest.phase == MISSED_INEXACT || rest.deferred ||
+            aggregate_set_is_empty(moved) ||
             !missed_range_covers(&rest, move->type))
             continue;
         rest.type = text_of(arena_string(m->arena, move->type));

@@ -7,12 +7,12 @@
 #ifndef HOST_APP_DEPLOY_FACTS_MANIFEST_H
 #define HOST_APP_DEPLOY_FACTS_MANIFEST_H
 
+#include "model/manifest_kind.h"
 #include "model/manifest_list.h"
 #include "script/script.h"
 #include "store/schema/state_table.h"
 
 /* Keys of a consumer's entries. */
-#define MANIFEST_VERSION   "version"
 #define MANIFEST_KEY       "key"       /* declaration.key_reach */
 #define MANIFEST_INPUTS    "inputs"    /* a projection's state_reach */
 #define MANIFEST_STRICT    "strict"    /* "true" or "false" */

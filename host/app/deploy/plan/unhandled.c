@@ -105,7 +105,10 @@ static enum status inspect_source(struct plan *plan, const struct party *p,
     for (size_t i = 0; status == STATUS_OK && i < ranges.count; i++) {
         struct missed_range *r = &ranges.list[i];
 
-        if (dropped_types_only_warns(&p->former, r, s.d->source, m->arena))
+        if (r->deferred && p->former.owner.role == OWNER_ANY)
+            continue;
+        if (r->deferred ||
+            dropped_types_only_warns(&p->former, r, s.d->source, m->arena))
             r->phase = MISSED_INEXACT;
         searched = aggregate_set_both(declared, r->aggregates, m->arena);
         status = report_range(plan, &s, r, title, diag);
