@@ -224,7 +224,8 @@ dialect.each(function(database)
     end
 
     if database.name == "h2" then
-      for stored, expected in pairs { ["1"] = { { v = 2 } }, ["0"] = { { v = 1 }, { v = 2 } }, x = { { v = 1 }, { v = 2 } } } do
+      local found, added = { { v = 2 } }, { { v = 1 }, { v = 2 } }
+      for stored, expected in pairs { ["1"] = found, ["0"] = added, x = added } do
         it(("compares two boolean keys with 'Y' and '%s'"):format(stored), function()
           local name = create "a VARCHAR(5), b VARCHAR(5), v INTEGER, PRIMARY KEY (a, b)"
           local query = "SELECT v FROM " .. name .. " ORDER BY v"

@@ -21,7 +21,8 @@ local steps, orders, commands, actions = OLD, {}, {}, {}
 ---@param names string[]
 local function start(names)
   local handles = names == OLD and CHANGE == "takes a type"
-  kit.script(SCRIPT, { names = table.concat(names, " "), on = handles and '{ ["greet.Done"] = function() end }' or "nil" })
+  kit.script(SCRIPT, { names = table.concat(names, " "),
+    on = handles and '{ ["greet.Done"] = function() end }' or "nil" })
   kit.start()
 end
 
