@@ -1,5 +1,4 @@
 -- Edits and rollbacks that leave stored data without the code that reads it.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -166,12 +165,14 @@ dialect.each(function(database)
         refused("lost its apply function", aggregate())
         assert.equal("", problems())
         rig.host:reload { accept = true }
-        reload(aggregate() .. VIEW)
+        local view = VIEW:gsub("Placed", "Other")
+        reload(aggregate() .. view)
         assert.matches("lost its apply function for 'Shipped'", problems())
-        assert.matches("'Shipped'", plan(0, "failing-commands", aggregate() .. VIEW))
-        reload(aggregate() .. VIEW .. renamed("Shipped", "Placed"))
+        assert.matches("'Shipped'", plan(0, "failing-commands", aggregate() .. view))
+        reload(aggregate() .. view .. renamed("Shipped", "Placed"))
+        rig.host:run() -- otherwise a slow machine reports the new projection as not advancing
         assert.equal("", problems())
-        refused("lost its apply function", aggregate() .. VIEW)
+        refused("lost its apply function", aggregate() .. view)
       end)
 
       it("needs the aggregate, unless that has no events or belongs to other scripts", function()
