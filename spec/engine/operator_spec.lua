@@ -1,6 +1,6 @@
 -- Operator actions: their effect on a consumer's rows and on later processing. spec/front/cli/operator_spec tests them
 -- next to running hosts.
--- Tags: #asan #full-mysql
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"

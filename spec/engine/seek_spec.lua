@@ -1,4 +1,5 @@
 -- `moontide seek`: counts, refusals, and what happens to undelivered messages.
+-- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

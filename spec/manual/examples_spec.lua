@@ -3,7 +3,6 @@
 -- Each file in cases/ maps the name of an example (see spec/support/manual.lua) to function(case, code).
 -- The function supplies what the page omits, runs the code, and asserts the result that the page states.
 -- A function runs on SQLite. An example that uses SQL has `manual.everywhere`, or a table of functions by dialect.
--- Tags: #full-mysql
 local dialect = require "spec.support.dialect"
 local manual = require "spec.support.manual"
 

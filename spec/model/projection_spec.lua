@@ -1,5 +1,5 @@
 -- Keyed projections: how handlers change states, and what is stored.
--- Tags: #asan
+-- Tags: #asan #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

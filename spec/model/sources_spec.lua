@@ -1,3 +1,4 @@
+-- Tags: #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"

@@ -1,4 +1,5 @@
 -- Hosts with a wrong clock: due times, retries and expiry follow the database's clock, which all hosts share.
+-- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

@@ -1,6 +1,5 @@
 -- Work must not grow with the backlogs and histories beside it. The same work runs beside one and ten times as much of
 -- each kind, and the server counts the rows that it reads from each table.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

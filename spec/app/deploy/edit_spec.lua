@@ -1,5 +1,4 @@
 -- Edits of listeners, sagas and aggregates between two runs: each effect happens once, or a remedy is printed.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

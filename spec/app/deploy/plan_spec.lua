@@ -1,5 +1,4 @@
 -- A start, a reload and `moontide plan` reach the same finding for each change, with the verdicts of the manual.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
@@ -366,7 +365,9 @@ dialect.each(function(database)
         assert.equal(found.start == "rebuild" and not case.keeps_epochs, app:count "CONSUMERS WHERE epoch > 0" > 0)
       end)
 
-      it("follows the plan at a reload: " .. name .. " #wide", function()
+      -- No other spec of --wide counts deadlines on MariaDB.
+      local tags = (database.name == "sqlite" or case[1] == "deadline") and " #wide" or " #slow"
+      it("follows the plan at a reload: " .. name .. tags, function()
         prepare(case)
         if case[1] == "unsubscribed" then write(PLAIN) end
         local host = await.running(app, "run", "--workers", "1")

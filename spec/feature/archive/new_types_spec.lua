@@ -1,5 +1,4 @@
 -- Releases that change the event types of a projection after an archive.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local testing = require "moontide.testing"

@@ -1,5 +1,4 @@
 -- Restoring a file other than the one that the database has recorded for its streams.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

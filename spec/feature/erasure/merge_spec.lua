@@ -1,4 +1,4 @@
--- Tags: #cheap-sqlite
+-- Tags: #cheap-sqlite #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 

@@ -1,5 +1,5 @@
 -- An inbox in a real host, on Redis.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local broker = require "spec.support.broker"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,5 @@
 -- ctx:http against the testing kit's mocks.
--- Tags: #asan
+-- Tags: #asan #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

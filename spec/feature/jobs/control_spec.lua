@@ -1,4 +1,5 @@
 -- Snoozing, throttling, on_failed, priorities and limits of deferred listeners.
+-- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

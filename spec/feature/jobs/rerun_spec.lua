@@ -1,4 +1,5 @@
 -- A handler that runs again sends the same requests, and loses no response.
+-- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

@@ -1,5 +1,5 @@
 -- Typed events: declarations, validation, and the round trip through their tables.
--- Tags: #asan
+-- Tags: #asan #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"

@@ -1,5 +1,4 @@
 -- The problems and remedies that `moontide status` reports, and its polling with --watch.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

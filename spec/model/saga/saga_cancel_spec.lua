@@ -1,4 +1,4 @@
--- Tags: #wide
+-- Tags: #wide #full-mysql
 local dialect = require "spec.support.dialect"
 local order_saga = require "spec.support.order_saga"
 

@@ -53,7 +53,7 @@ dialect.each(function(database)
       assert.same({ A = "1 3 2" }, app:seen())
     end)
 
-    it("are deleted with the previous version #slow", function()
+    it("are deleted with the previous version", function()
       app:ok("rebuild", "seen", "--side-by-side")
       app:drain()
       assert.equal(2, app:count "MOONTIDE_SOURCE_GAPS")
