@@ -244,7 +244,7 @@ dialect.each(function(database)
     end
 
     local function remove_needed_step()
-      start("old", saga "charge")
+      start("old", saga "charge ship")
       start_sagas()
       start("new", saga("ship", ADDED))
       await_log("old", "continuing with this host's code")
@@ -256,7 +256,7 @@ dialect.each(function(database)
       process.pause(2 * LONGEST_STALL + 1000) -- one retry to notice the adoption, and one to undo it
       assert.not_matches("earlier scripts owned it", hosts.new:err())
       await_log("old", "has stopped")
-      write("new", saga("charge", ADDED))
+      write("new", saga("charge ship", ADDED))
       app:ok(on("new", "reload"))
       await_seen("Noted", 8)
     end)
@@ -265,7 +265,7 @@ dialect.each(function(database)
       remove_needed_step()
       stop "new"
       stop "old"
-      append "Done_charge"
+      append("Done_charge", "Done_ship")
       assert.matches("step 'charge' .* is no longer declared", app:moontide(on("new", "run", "--until-idle")).err)
       app:ok(on("old", "run", "--until-idle"))
       assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
