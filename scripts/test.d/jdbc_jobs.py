@@ -109,8 +109,8 @@ def jobs() -> Iterator[Job]:
     long: list[Step] = [partial(spec_file, OWN_SPECS[1], ["--tags=slow"]), partial(model, [])]
     yield Job("jdbc-refused", "h2", partial(on_server, [refusal], "h2", "h2-refused"))
     for engine in ENGINES:
-        yield Job("jdbc", engine, partial(on_server, short, engine, ""), tier=Tier.WIDE,
-                  files=OWN_SPECS)
+        yield Job("jdbc", engine, partial(on_server, short, engine, ""), files=OWN_SPECS,
+                  tier=Tier.WIDE if engine == "h2" else Tier.FULL)
         yield Job("jdbc-newest", engine, partial(on_server, short, engine, engine), files=OWN_SPECS)
         yield Job("jdbc-demo", engine, partial(on_server, [demo], engine, ""), alone=True,
                   tier=Tier.WIDE)

@@ -1,5 +1,5 @@
 -- A snapshot never changes a command's result, whatever code stored it.
--- Tags: #full-mysql
+-- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

@@ -1,5 +1,5 @@
 -- Requests and replies between a saga and a listener, through two inboxes.
--- Tags: #asan
+-- Tags: #asan #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,4 +1,5 @@
 -- Jobs that share a claim have the results of jobs that run one at a time.
+-- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

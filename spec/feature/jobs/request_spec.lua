@@ -1,4 +1,5 @@
 -- Jobs that applications request in SQL.
+-- Tags: #full-mysql #full-postgres
 local date = require("moontide").date
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"

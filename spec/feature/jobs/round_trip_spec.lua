@@ -1,5 +1,5 @@
 -- The round trips of jobs, and the errors of statements that share one.
--- Tags: #wide
+-- Tags: #wide #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"

@@ -1,4 +1,5 @@
 -- Column types, names and status values that frameworks give their outbox tables.
+-- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,5 @@
 -- The HTTP server when its database or its clients disappear.
--- Tags: #wide
+-- Tags: #wide #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

@@ -1,3 +1,4 @@
+-- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,4 +1,5 @@
 -- Tables of projections within each database's limits and naming rules.
+-- Tags: #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

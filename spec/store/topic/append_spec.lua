@@ -1,4 +1,4 @@
--- Tags: #full-mysql
+-- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

@@ -1,4 +1,4 @@
--- Tags: #full-postgres
+-- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
