@@ -18,6 +18,9 @@ AREAS = {
     r"spec/proof/simulator/.*": r"scripts/simulate|\Asimulate",
     r"scripts/(faults|bench)\.d/.*": r"scripts/(faults|bench)|\A(faults|bench|jdbc-bench)",
     r"scripts/compare\.d/.*": r"scripts/compare",
+    r"scripts/(check|compilers|image|platforms)(\.d/.*)?":
+        r"scripts/(check|compilers|image|platforms)",
+    r"\.ci/run": r"\.ci/run",
     r"spec/fuzz/.*": r"\Afuzz",
     r"spec/scripts/.*\.py": r"\Ascripts",
 }

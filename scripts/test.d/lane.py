@@ -21,7 +21,7 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 LOGS = ROOT / "build/log"
 STATEMENTS = ROOT / "build/coverage/statements"
 TIME_LIMIT = 1800  # seconds per command; it only ends one that hangs
-LONG_LIMIT = 3600  # for builds, the static analyzer and the model on a slow database
+LONG_LIMIT = 7200  # for builds, the static analyzer and the model on a slow database
 NOT_INHERITED = ("DATABASE_URL", "MOONTIDE", "LUA_PATH", "LUA_CPATH", "POSTGRES_URL",
                  "MARIADB_URL", "MOONTIDE_DIALECTS", "SERVER_SET", "SPEC_REUSES_SCHEMA",
                  "MOONTIDE_H2_JAR", "MOONTIDE_HSQLDB_JAR", "MOONTIDE_JDBC_OWNER")

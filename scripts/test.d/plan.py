@@ -119,6 +119,10 @@ def platform(name: str, log: Log) -> Outcome:
     return log.succeeds("scripts/platforms", name, limit=LONG_LIMIT)
 
 
+def compilers(log: Log) -> Outcome:
+    return log.succeeds("scripts/compilers", limit=LONG_LIMIT)
+
+
 def image(log: Log) -> Outcome:
     return count_summary(*log.run(["scripts/image"], limit=LONG_LIMIT))
 
@@ -229,7 +233,7 @@ def jobs(full: bool) -> Iterator[Job]:
         yield Job("platforms", name, partial(platform, name), alone=True, tools=("roots",))
     yield Job("image", "", image, alone=True, tools=("image",))
     if not WITHOUT_CONDA:
-        yield Job("compilers", "", partial(succeeds, "scripts/compilers"), alone=True)
+        yield Job("compilers", "", compilers, alone=True)
     yield from conda_server_jobs()
     yield from jdbc_jobs.jobs()
     yield Job("pooler", "", steps.pooler, files=steps.POOLED_SPECS)

@@ -15,7 +15,7 @@ from record import Record  # noqa: E402
 
 FILES = {".gitignore": "/build\n", "host/a.c": "", "docs/page.md": "", "spec/support/kit.lua": "",
          "spec/run/a_spec.lua": "", "spec/run/b_spec.lua": 'read "docs/page.md"',
-         "spec/proof/model/main.py": ""}
+         "spec/proof/model/main.py": "", "scripts/image.d/check": ""}
 JOBS = {"a": ("spec/run/a_spec.lua",), "b": ("spec/run/b_spec.lua",), "model": (), "check": ()}
 
 
@@ -59,6 +59,7 @@ class Resuming(unittest.TestCase):
         self.finish(*JOBS)
         for name, left in {"spec/run/a_spec.lua": "a check", "docs/page.md": "b check",
                            "spec/proof/model/main.py": "model check", "host/a.c": "a b model check",
+                           "scripts/image.d/check": "check",
                            "spec/support/kit.lua": "a b model check"}.items():
             (self.root / name).write_text("edited")
             self.assertEqual(left, self.left(), name)
