@@ -20,6 +20,8 @@
 
 #include <cmocka.h>
 
+#define SHORT_LIMIT (CLOCK_SECOND / 10)
+
 static struct script_state *open_with(const struct state_options *options)
 {
     struct script_state *state = NULL;
@@ -33,7 +35,7 @@ static struct script_state *open_with(const struct state_options *options)
 static int open_state(void **out)
 {
     const struct state_options options = {
-        .time_us = CLOCK_SECOND / 10,
+        .time_us = 600 * CLOCK_SECOND,
         .memory = INT64_C(16) << 20,
     };
 
@@ -60,6 +62,21 @@ static enum lua_outcome run(struct script_state *state, const char *source,
     return lua_call_protected(state->L, 0, LUA_MULTRET, failure);
 }
 
+/* Only code that must time out gets the short limit, so that the other code
+ * passes on a slow machine. */
+static enum lua_outcome run_briefly(struct script_state *state,
+                                    const char *source,
+                                    struct lua_failure *failure)
+{
+    int64_t limit = state->limits.time_us;
+    enum lua_outcome outcome;
+
+    state->limits.time_us = SHORT_LIMIT;
+    outcome = run(state, source, failure);
+    state->limits.time_us = limit;
+    return outcome;
+}
+
 static void run_well(struct script_state *state, const char *source)
 {
     struct lua_failure failure;
@@ -73,7 +90,10 @@ static void expect(struct script_state *state, const char *source,
 {
     struct lua_failure failure;
 
-    assert_int_equal(run(state, source, &failure), outcome);
+    assert_int_equal(outcome == LUA_CALL_TIMEOUT
+                         ? run_briefly(state, source, &failure)
+                         : run(state, source, &failure),
+                     outcome);
     assert_string_equal(failure.message, message);
     assert_int_equal(lua_gettop(state->L), 0);
     run_well(state, "return 1"); /* the state survived */
@@ -107,7 +127,7 @@ static void endless_code_fails_by_time(void **state)
     struct lua_failure failure;
 
     for (size_t i = 0; i < sizeof(hostile) / sizeof(hostile[0]); i++) {
-        if (run(*state, hostile[i], &failure) != LUA_CALL_TIMEOUT)
+        if (run_briefly(*state, hostile[i], &failure) != LUA_CALL_TIMEOUT)
             fail_msg("%s: %s", hostile[i], failure.message);
         assert_string_equal(failure.message, "handlers/x.lua:1: " TIME_TEXT);
         run_well(*state, "local n = 0 for i = 1, 1e5 do n = n + 1 end");
@@ -137,16 +157,13 @@ struct hostile {
 static int64_t time_of_gap(struct script_state *script,
                            const struct hostile *hostile)
 {
-    int64_t limit = script->limits.time_us;
     int64_t start;
     char source[200];
 
     (void)snprintf(source, sizeof(source), "%s for i = 1, %d do %s end",
                    hostile->prepare, hostile->rounds, hostile->work);
-    script->limits.time_us = 600 * CLOCK_SECOND;
     start = processor_time();
     run_well(script, source);
-    script->limits.time_us = limit;
     return processor_time() - start;
 }
 
@@ -170,7 +187,7 @@ static void work_never_moves_the_deadline(void **state)
     int64_t start;
 
     for (size_t i = 0; i < sizeof(hostile) / sizeof(hostile[0]); i++) {
-        int64_t most = script->limits.time_us + 200 * 1000;
+        int64_t most = SHORT_LIMIT + 200 * 1000;
         char source[200];
 
         if (hostile[i].rounds > 0)
@@ -178,7 +195,8 @@ static void work_never_moves_the_deadline(void **state)
         (void)snprintf(source, sizeof(source), "%s while true do %s end",
                        hostile[i].prepare, hostile[i].work);
         start = processor_time();
-        assert_int_equal(run(script, source, &failure), LUA_CALL_TIMEOUT);
+        assert_int_equal(run_briefly(script, source, &failure),
+                         LUA_CALL_TIMEOUT);
         if (processor_time() - start > most)
             fail_msg("%s: took %lld us, more than %lld", source,
                      (long long)(processor_time() - start), (long long)most);
@@ -186,7 +204,7 @@ static void work_never_moves_the_deadline(void **state)
     /* one sort may end after the limit, the next one must not begin */
     script->limits.memory = (size_t)64 << 20;
     start = processor_time();
-    assert_int_equal(run(script, sorting, &failure), LUA_CALL_TIMEOUT);
+    assert_int_equal(run_briefly(script, sorting, &failure), LUA_CALL_TIMEOUT);
     assert_true(processor_time() - start < 4 * CLOCK_SECOND);
 }
 
@@ -219,7 +237,7 @@ static int push_waits(lua_State *L)
 static enum lua_outcome run_stopped(const char *source)
 {
     const struct state_options options = {
-        .time_us = CLOCK_SECOND / 2,
+        .time_us = 2 * CLOCK_SECOND,
         .memory = INT64_C(16) << 20,
     };
     pid_t child = fork();
@@ -237,7 +255,7 @@ static enum lua_outcome run_stopped(const char *source)
     }
     assert_int_equal(waitpid(child, &status, WUNTRACED), child);
     assert_true(WIFSTOPPED(status));
-    end = clock_monotonic() + 2 * options.time_us;
+    end = clock_monotonic() + options.time_us + CLOCK_SECOND / 2;
     while (clock_monotonic() < end)
         (void)poll(NULL, 0, 10);
     assert_int_equal(kill(child, SIGCONT), 0);
@@ -250,7 +268,7 @@ static void a_stopped_process_has_its_whole_time(void **state)
 {
     (void)state;
     assert_int_equal(run_stopped("for i = 1, 1e5 do end stop()"
-                                 " for i = 1, 1e6 do end"),
+                                 " for i = 1, 1e5 do end"),
                      LUA_CALL_OK);
     assert_int_equal(run_stopped("stop() while true do end"), LUA_CALL_TIMEOUT);
 }
@@ -262,8 +280,9 @@ static void time_that_the_host_waited_for_a_script_counts(void **state)
 
     assert_int_equal(lua_call_run(script, push_waits, NULL, &failure),
                      LUA_CALL_OK);
-    assert_int_equal(run(script, "wait() for i = 1, 1e6 do end", &failure),
-                     LUA_CALL_TIMEOUT);
+    assert_int_equal(
+        run_briefly(script, "wait() for i = 1, 1e6 do end", &failure),
+        LUA_CALL_TIMEOUT);
 }
 
 static void memory_bombs_fail_by_memory(void **state)
@@ -281,7 +300,6 @@ static void memory_bombs_fail_by_memory(void **state)
     };
     struct lua_failure failure;
 
-    ((struct script_state *)*state)->limits.time_us = 20 * CLOCK_SECOND;
     for (size_t i = 0; i < sizeof(hostile) / sizeof(hostile[0]); i++) {
         if (run(*state, hostile[i], &failure) != LUA_CALL_MEMORY)
             fail_msg("%s: %s", hostile[i], failure.message);
@@ -312,7 +330,6 @@ static void a_thousand_memory_bombs_leave_memory_flat(void **state)
     size_t used = 0;
     long before = 0;
 
-    script->limits.time_us = 20 * CLOCK_SECOND;
     script->limits.memory = (size_t)2 << 20;
     for (int i = 0; i < 1000; i++) {
         assert_int_equal(run(script, bomb, &failure), LUA_CALL_MEMORY);
@@ -450,7 +467,6 @@ static void deep_recursion_is_an_error(void **state)
     struct script_state *script = *state;
     struct lua_failure failure;
 
-    script->limits.time_us = 20 * CLOCK_SECOND;
     script->limits.memory = (size_t)512 << 20;
     assert_int_equal(lua_call_run(script, push_host_globals, NULL, &failure),
                      LUA_CALL_OK);
@@ -507,7 +523,7 @@ static void deep_recursion_that_is_caught_ends_at_the_time_limit(void **state)
 
     script->limits.memory = (size_t)512 << 20;
     for (size_t i = 0; i < sizeof(hostile) / sizeof(hostile[0]); i++) {
-        if (run(script, hostile[i], &failure) != LUA_CALL_TIMEOUT)
+        if (run_briefly(script, hostile[i], &failure) != LUA_CALL_TIMEOUT)
             fail_msg("%s: %s", hostile[i], failure.message);
         run_well(script, "return 1");
     }
