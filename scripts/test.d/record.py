@@ -60,7 +60,11 @@ class Record:
             outcome = job.function(*arguments)
             # An edit that was undone may still be in a build.
             changes = stamps_of(self.root).items() ^ self.stamps.items()
-            self.edited |= {inputs.area_of(name) for name, _ in changes}
+            for name, _ in changes:
+                if inputs.area_of(name) not in self.edited:
+                    self.edited.add(inputs.area_of(name))
+                    print(f"{name} changed during this run; the jobs that depend on it"
+                          " will run again next time", flush=True)
             areas = inputs.areas_of(job, self.root)
             if not outcome.failed and not (self.edited & areas if areas else self.edited):
                 self.path.parent.mkdir(parents=True, exist_ok=True)

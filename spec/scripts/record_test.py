@@ -1,5 +1,7 @@
 """The record from which `scripts/test --full` resumes."""
 
+import contextlib
+import io
 import pathlib
 import subprocess
 import sys
@@ -73,7 +75,9 @@ class Resuming(unittest.TestCase):
 
     def test_stops_recording_the_jobs_whose_inputs_were_edited_during_the_run(self):
         (self.root / "docs/new.md").touch()
-        self.finish("a", "check")
+        with contextlib.redirect_stdout(io.StringIO()) as printed:
+            self.finish("a", "check")
+        self.assertEqual(1, printed.getvalue().count("docs/new.md changed during this run"))
         (self.root / "docs/new.md").unlink()
         self.finish("b", "model")
         self.assertEqual("b check", self.left())

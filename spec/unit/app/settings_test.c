@@ -30,7 +30,7 @@ static int enter_folder(void **state)
 
     for (size_t i = 0; variables[i] != NULL; i++)
         unsetenv(variables[i]);
-    strcpy(folder->path, "settings-test-XXXXXX");
+    strcpy(folder->path, P_tmpdir "/settings-test-XXXXXX");
     folder->before = getcwd(NULL, 0);
     assert_non_null(mkdtemp(folder->path));
     assert_int_equal(chdir(folder->path), 0);

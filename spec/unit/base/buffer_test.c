@@ -81,7 +81,7 @@ static void clearing_keeps_the_memory(void **state)
 /* A file of `len` bytes; the caller removes and frees the path. */
 static char *make_file(size_t len)
 {
-    char *path = strdup("buffer_test.XXXXXX");
+    char *path = strdup(P_tmpdir "/buffer_test.XXXXXX");
     int fd = mkstemp(path);
     FILE *file;
 
