@@ -187,6 +187,10 @@ dialect.each(function(database)
       local api = http.serve(app)
       if database.name ~= "sqlite" then await.running(app, "run") end
       emit("Ping", 1e9)
+      -- Each hop waits for a poll, so the whole chain can exceed the limit of one wait on a busy machine.
+      for hops = 50, 350, 50 do
+        await.state(api.host, hops .. " hops", function() return #app:events("--topic", "event-capture") >= hops end)
+      end
       await.state(api.host, "the note", function() return counts():find "long_chain" end)
     end)
   end)
