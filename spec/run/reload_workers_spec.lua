@@ -5,11 +5,12 @@ local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
 local CONFIG = 'partitions = 4, reload = { watch = false }, poll = { max_interval = "20ms" }, '
-  .. 'lease = { rebalance = "100ms" }'
+  .. 'lease = { duration = "10m", rebalance = "100ms" }'
+-- Each event emits to every partition, so both workers get new events, whichever partitions they own.
 local SCRIPT = [[local m = require "moontide"
 return {
   m.listener "emitter" { start = "beginning",
-    on = { Added = function(e, ctx) ctx:emit("TYPE", {}, { key = "n" .. e.position }) end } },
+    on = { Added = function(_, ctx) for i = 1, 10 do ctx:emit("TYPE", {}, { key = "n" .. i }) end end } },
   m.listener "reader" { source = "event-capture", start = "beginning",
     on = { TYPE = function(e, ctx) ctx:execute("INSERT INTO seen VALUES (?)", e.position) end } },
 }]]
@@ -27,7 +28,7 @@ dialect.only("postgres", function(database)
     local events = {}
     for i = 1, 40 do events[i] = { type = "Added", aggregate_id = "k" .. i } end
     app:append(events)
-    value("SELECT count(*) FROM seen", 40)
+    value("SELECT count(*) FROM seen", 400)
 
     -- A worker polls its leases after it has read its orders, and before it reads the marks.
     local lock = app.db:hold "BEGIN; LOCK TABLE PARTITION_MEMBERS;"
@@ -42,12 +43,12 @@ dialect.only("postgres", function(database)
     local reload = app:start "reload"
     await.state(host, "the first worker to switch", function() return app.db:value(OWNER) ~= before end)
     app:append(events)
-    await.state(host, "events of the new type", function() return app:count "seen" > 40 end)
+    await.state(host, "events of the new type", function() return app:count "seen" > 400 end)
     assert(process.signal(late, "CONT"))
     assert.equal(0, reload:wait(60).code, host:err())
     host:signal "TERM"
     assert.equal(0, host:wait(60).code, host:err())
     app:ok("run", "--until-idle")
-    assert.equal(80, app:count "seen")
+    assert.equal(800, app:count "seen")
   end)
 end)
