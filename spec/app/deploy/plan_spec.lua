@@ -366,7 +366,7 @@ dialect.each(function(database)
       end)
 
       -- No other spec of --wide counts deadlines on MariaDB.
-      local tags = (database.name == "sqlite" or case[1] == "deadline") and " #wide" or " #slow"
+      local tags = (database.one_writer or case[1] == "deadline") and " #wide" or " #slow"
       it("follows the plan at a reload: " .. name .. tags, function()
         prepare(case)
         if case[1] == "unsubscribed" then write(PLAIN) end
