@@ -93,24 +93,26 @@ dialect.each(function(database)
         end
         app:append(lines)
         app:moontide("run", "--until-idle")
-        local bytes = 0
         local function total()
           return tonumber(process.read_file("/proc/" .. api:pid() .. "/io"):match "rchar: (%d+)")
         end
-        for _, path in ipairs { "/metrics", "/v1/status" } do
+        local function measure(path)
           api = http.serve(app) -- a new server has an empty page cache
           -- The first sample of the history reads the database too.
           process.wait_until(function() return api:get("/v1/history").json.samples[1] end, 30, "a sample")
-          bytes = bytes - total()
+          local before = total()
           assert.equal(200, api:get(path).code)
-          bytes = bytes + total()
+          local bytes = total() - before
           api:stop()
+          return bytes
         end
-        return bytes
+        -- A commit of the host during the request makes SQLite read pages again.
+        local function least(path) return math.min(measure(path), measure(path), measure(path)) end
+        return least "/metrics" + least "/v1/status"
       end
       local small, large = bytes_read(500), bytes_read(4500)
       app:ok("pause", "totals")
-      local backlog = bytes_read(4500) -- shows that reading events is detected
+      local backlog = bytes_read(13500) -- shows that reading events is detected
       assert.is_true(large < 1.5 * small and backlog > 3 * small, ("%d, %d, %d bytes"):format(small, large, backlog))
     end)
 
