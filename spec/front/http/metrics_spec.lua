@@ -112,7 +112,7 @@ dialect.each(function(database)
       end
       local small, large = bytes_read(500), bytes_read(4500)
       app:ok("pause", "totals")
-      local backlog = bytes_read(13500) -- shows that reading events is detected
+      local backlog = bytes_read(4500) -- shows that reading events is detected
       assert.is_true(large < 1.5 * small and backlog > 3 * small, ("%d, %d, %d bytes"):format(small, large, backlog))
     end)
 
