@@ -55,7 +55,7 @@ static void add_members(struct review *r, const struct tag_rule *rule,
         json_first(rule->paths).kind != JSON_OBJECT)
         return;
     revisions = json_members_of(json_first(rule->paths));
-    while (json_members_next(&revisions, NULL, &key, &paths)) {
+    while (json_members_next(&revisions, &name, &key, &paths)) {
         if (paths.kind != JSON_ARRAY ||
             strtoll(key.data, NULL, 10) != rule->revision)
             continue;
@@ -181,7 +181,6 @@ static bool is_kept(struct text spelling, struct json_value value)
 {
     struct json_members members;
     struct json_value inner;
-    struct text key;
     bool kept = true;
 
     if (value.kind == JSON_STRING) {
@@ -192,9 +191,7 @@ static bool is_kept(struct text spelling, struct json_value value)
         buffer_free(&text);
     } else if (value.kind == JSON_ARRAY || value.kind == JSON_OBJECT) {
         members = json_members_of(value);
-        while (kept && (value.kind == JSON_ARRAY
-                            ? json_items_next(&members, &inner)
-                            : json_members_next(&members, NULL, &key, &inner)))
+        while (kept && json_items_next(&members, &inner))
             kept = is_kept(spelling, inner);
     }
     return kept;

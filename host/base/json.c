@@ -163,11 +163,33 @@ bool json_items_next(struct json_members *items, struct json_value *value)
 
     if (at < items->end && *at == ',')
         at = skip_white(at + 1, items->end);
-    if (at == items->end || *at == ']')
+    if (at == items->end || *at == ']' || *at == '}')
         return false;
     *value = read_value(at, items->end);
+    at = skip_white(text_end(value->raw), items->end);
+    if (at < items->end && *at == ':') /* that was a member's name */
+        *value = read_value(skip_white(at + 1, items->end), items->end);
     items->at = text_end(value->raw);
     return true;
+}
+
+bool json_find(struct json_value object, struct text name,
+               struct json_value *value)
+{
+    struct json_members members = json_members_of(object);
+    struct buffer scratch = BUFFER_EMPTY;
+    struct json_value next;
+    struct text key;
+    bool found = false;
+
+    while (object.kind == JSON_OBJECT &&
+           json_members_next(&members, &scratch, &key, &next))
+        if (text_equal(key, name)) {
+            *value = next;
+            found = true;
+        }
+    buffer_free(&scratch);
+    return found;
 }
 
 static uint32_t hex4(const char *at)

@@ -66,9 +66,15 @@ struct json_members json_members_of(struct json_value object);
 bool json_members_next(struct json_members *members, struct buffer *scratch,
                        struct text *key, struct json_value *value);
 
-/** Reads the next item of a checked array, or returns false at the end. `items`
- * comes from json_members_of. */
+/** Reads the next item of a checked array, or the value of the next member of a
+ * checked object. Returns false at the end. `items` comes from
+ * json_members_of. */
 bool json_items_next(struct json_members *items, struct json_value *value);
+
+/** Finds the last member called `name`, which is the one that a handler sees.
+ * Returns false if there is none, or if `object` is another kind of value. */
+bool json_find(struct json_value object, struct text name,
+               struct json_value *value);
 
 /** Decodes the string value `v` to `out` (appended). It may contain NUL. */
 void json_decode_string(struct json_value v, struct buffer *out);

@@ -165,6 +165,12 @@ dialect.each(function(database)
     end)
   end
 
+  it("a batch equals single events if the names of members have escapes", function()
+    local events = history(seeded.new(), 60)
+    for _, event in ipairs(events) do event[3]['12" \\'] = { ["\n"] = { "i1", { ["\t"] = "i2" }, "i3" } } end
+    assert.same(outcome("listener", events, 1), outcome("listener", events, 25))
+  end)
+
   it("a read sees the statements of its own call and of earlier ones", function()
     local events = calls { "looks", "edits looks", "edits", "looks" }
     events[2][3].ops[1].by, events[3][3].ops[1].by = 20, 30

@@ -8,7 +8,6 @@ static bool has_scalar(struct json_value json, struct text value,
 {
     struct json_members members;
     struct json_value inner;
-    struct text name;
 
     if (json.kind == JSON_STRING) {
         buffer_clear(scratch);
@@ -18,9 +17,7 @@ static bool has_scalar(struct json_value json, struct text value,
     if (json.kind != JSON_OBJECT && json.kind != JSON_ARRAY)
         return text_equal(json.raw, value);
     members = json_members_of(json);
-    while (json.kind == JSON_ARRAY
-               ? json_items_next(&members, &inner)
-               : json_members_next(&members, scratch, &name, &inner))
+    while (json_items_next(&members, &inner))
         if (has_scalar(inner, value, scratch))
             return true;
     return false;

@@ -148,20 +148,10 @@ enum status aggregate_result_keep(struct dispatch **all, size_t count,
                : status;
 }
 
-/* Finds a member of an already validated JSON object. */
 static bool member(struct json_value object, const char *name,
                    struct json_value *value)
 {
-    struct json_members members;
-    struct text key;
-
-    if (object.kind != JSON_OBJECT)
-        return false;
-    members = json_members_of(object);
-    while (json_members_next(&members, NULL, &key, value))
-        if (text_equal(key, text_of(name)))
-            return true;
-    return false;
+    return json_find(object, text_of(name), value);
 }
 
 static struct text member_text(struct arena *arena, struct json_value object,
@@ -221,7 +211,6 @@ static enum status take_accepted(struct dispatch *d, struct json_value document,
     struct json_value events, value;
     struct json_members members;
     struct aggregate_event *list = NULL;
-    struct text key;
     size_t count = 0;
 
     if (member(document, "version", &value))
@@ -230,7 +219,7 @@ static enum status take_accepted(struct dispatch *d, struct json_value document,
         return diag_set(diag, STATUS_PERMANENT,
                         "the result of a command cannot be read");
     members = json_members_of(events);
-    while (json_members_next(&members, NULL, &key, &value)) {
+    while (json_items_next(&members, &value)) {
         enum status status;
 
         list = arena_grow(&d->aggregates->arena, list, count, sizeof(*list));

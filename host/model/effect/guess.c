@@ -87,6 +87,7 @@ static void collect(struct search *s, enum source source, struct text name,
 static void walk(struct search *s, enum source source, struct text name,
                  struct json_value value, int depth)
 {
+    struct buffer decoded = BUFFER_EMPTY; /* each level keeps its own name */
     struct json_members inner;
     struct json_value item;
 
@@ -102,9 +103,10 @@ static void walk(struct search *s, enum source source, struct text name,
         return;
     inner = json_members_of(value);
     while (value.kind == JSON_OBJECT
-               ? json_members_next(&inner, NULL, &name, &item)
+               ? json_members_next(&inner, &decoded, &name, &item)
                : json_items_next(&inner, &item))
         walk(s, source, name, item, depth + 1);
+    buffer_free(&decoded);
 }
 
 static void visit_uuid(struct search *s, enum source source, struct uuid id)

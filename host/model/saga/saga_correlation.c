@@ -12,9 +12,7 @@ static struct text with_id(struct text metadata, struct text id,
     struct json_members members = outgoing_members(metadata);
     struct buffer out = BUFFER_EMPTY;
     struct json_value value;
-    struct text key;
-    bool first = metadata.data == NULL ||
-                 !json_members_next(&members, NULL, &key, &value);
+    bool first = metadata.data == NULL || !json_items_next(&members, &value);
 
     if (first)
         metadata = TEXT_LITERAL("{}");

@@ -38,24 +38,21 @@ static const struct db_column COLUMNS[NCOLUMNS] = {
 /* TEXT_NONE if the definition lacks the revision. */
 static struct text paths_at(struct text paths, struct text revision)
 {
-    struct json_members members = json_members_of(json_first(paths));
     struct json_value value;
-    struct text key;
 
-    while (json_members_next(&members, NULL, &key, &value))
-        if (text_equal(key, revision))
-            return value.raw;
-    return TEXT_NONE;
+    return json_find(json_first(paths), revision, &value) ? value.raw
+                                                          : TEXT_NONE;
 }
 
 /* Whether two definitions share a revision, and are equal in all that they
  * share. A program leaves events of other revisions pending. */
 static bool paths_agree(struct text stored, const struct event_tag *tag)
 {
+    struct buffer scratch = BUFFER_EMPTY;
     struct json_members members;
     struct json_value value;
     struct text revision;
-    bool shared = false;
+    bool shared = false, differs = false;
 
     if (text_equal(stored, tag->paths))
         return true;
@@ -63,18 +60,18 @@ static bool paths_agree(struct text stored, const struct event_tag *tag)
         json_first(stored).kind != JSON_OBJECT)
         return false;
     members = json_members_of(json_first(stored));
-    while (json_members_next(&members, NULL, &revision, &value)) {
+    while (json_members_next(&members, &scratch, &revision, &value)) {
         const struct text declared = paths_at(tag->paths, revision);
         bool equal = text_equal(value.raw, declared);
 
         for (size_t i = 0; !equal && i < tag->nearlier_paths; i++)
             equal = text_equal(value.raw,
                                paths_at(tag->earlier_paths[i], revision));
-        if (!equal && declared.data != NULL)
-            return false;
+        differs |= !equal && declared.data != NULL;
         shared |= equal;
     }
-    return shared;
+    buffer_free(&scratch);
+    return shared && !differs;
 }
 
 struct reading {
@@ -330,18 +327,19 @@ static struct text paths_merged(struct text stored, struct text declared,
                                 struct arena *arena)
 {
     struct json_members added = json_members_of(json_first(declared));
-    struct buffer out = BUFFER_EMPTY;
+    struct buffer out = BUFFER_EMPTY, scratch = BUFFER_EMPTY;
     struct text revision, merged;
     struct json_value x;
 
     buffer_append(&out, stored.data, stored.len - 1);
-    while (json_members_next(&added, NULL, &revision, &x)) {
+    while (json_members_next(&added, &scratch, &revision, &x)) {
         if (paths_at(stored, revision).data == NULL)
             buffer_printf(&out, ",\"" TEXT_FORMAT "\":" TEXT_FORMAT,
                           TEXT_ARGS(revision), TEXT_ARGS(x.raw));
     }
     buffer_append_char(&out, '}');
     merged = arena_copy(arena, buffer_text(&out));
+    buffer_free(&scratch);
     buffer_free(&out);
     return merged;
 }

@@ -91,6 +91,19 @@ dialect.only("sqlite", function(database)
     before_each(function() app = application.new() end)
     after_each(function() app:close() end)
 
+    it("shows the members of a state on one line, whatever their names", function()
+      declare [[moontide.projection "sold" { on = { ["thing.Happened"] = function(state, event)
+        state[event.payload.name] = 1
+        if event.payload.old then state[event.payload.old] = nil end
+      end } }]]
+      dev = start(app)
+      append { payload = [[{"name":"12\" pizza"}]] }
+      dev:await [["12\" pizza" = 1]]
+      append { payload = [[{"name":"two\nlines","old":"12\" pizza"}]] }
+      dev:await [["two\nlines" = 1, "12\" pizza" = nil]]
+      dev:stop()
+    end)
+
     it("quotes the line of an error, and continues after its correction", function()
       declare(listener 'ctx:emit("Done", event.payload.a.b)')
       dev = start(app)

@@ -46,6 +46,12 @@ dialect.each(function(database)
       end
     end
 
+    it("is that of the command if the reply's metadata starts with an escaped name", function()
+      start(STEPS)
+      give("Paid", { ['app "version"'] = "4.2" })
+      assert.same({ FIRST, FIRST }, chains())
+    end)
+
     it("is that of a command in the same batch", function()
       start(STEPS)
       give "Paid"

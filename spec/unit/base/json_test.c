@@ -319,6 +319,39 @@ static void an_empty_object_has_no_members(void **state)
     buffer_free(&scratch);
 }
 
+static const char ESCAPED[] =
+    " { \"a\\/b\" : 1 , \"gr\\u00f6\\u00dfe\" : \":\" ,"
+    "\"a/b\":[2] } ";
+
+static void a_member_is_found_in_any_spelling_and_the_last_wins(void **state)
+{
+    const struct json_value object = json_first(text_of(ESCAPED));
+    struct json_value value;
+
+    (void)state;
+    assert_true(json_find(object, text_of("gr\xc3\xb6\xc3\x9f\x65"), &value));
+    assert_text(value.raw, "\":\"");
+    assert_true(json_find(object, text_of("a/b"), &value));
+    assert_text(value.raw, "[2]");
+    assert_false(json_find(object, text_of("a\\/b"), &value));
+    assert_false(
+        json_find(json_first(text_of("[\"a\",1]")), text_of("a"), &value));
+}
+
+static void the_items_of_an_object_are_its_values(void **state)
+{
+    static const char *const expected[] = {"1", "\":\"", "[2]"};
+    struct json_members items = json_members_of(json_first(text_of(ESCAPED)));
+    struct json_value value;
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(expected); i++) {
+        assert_true(json_items_next(&items, &value));
+        assert_text(value.raw, expected[i]);
+    }
+    assert_false(json_items_next(&items, &value));
+}
+
 static void strings_are_decoded_behind_what_is_there(void **state)
 {
     static const struct {
@@ -493,6 +526,8 @@ int main(void)
         cmocka_unit_test(members_come_in_order_with_their_exact_bytes),
         cmocka_unit_test(no_text_is_refused_and_reads_as_null),
         cmocka_unit_test(an_empty_object_has_no_members),
+        cmocka_unit_test(a_member_is_found_in_any_spelling_and_the_last_wins),
+        cmocka_unit_test(the_items_of_an_object_are_its_values),
         cmocka_unit_test(strings_are_decoded_behind_what_is_there),
         cmocka_unit_test(what_is_written_is_valid_and_comes_back),
         cmocka_unit_test(only_what_must_be_escaped_is),

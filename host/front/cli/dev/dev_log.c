@@ -21,10 +21,11 @@ static void parse(struct text line, struct entry *entry)
                  {"ts", NULL},
                  {"topic", NULL}};
     const size_t count = sizeof(known) / sizeof(*known);
+    struct buffer scratch = BUFFER_EMPTY;
     struct json_value value;
     struct text key;
 
-    while (json_members_next(&members, NULL, &key, &value)) {
+    while (json_members_next(&members, &scratch, &key, &value)) {
         size_t i = 0;
 
         while (i < count && !text_equal(key, text_of(known[i].key)))
@@ -38,6 +39,7 @@ static void parse(struct text line, struct entry *entry)
             buffer_printf(&entry->fields, " " TEXT_FORMAT "=" TEXT_FORMAT,
                           TEXT_ARGS(key), TEXT_ARGS(value.raw));
     }
+    buffer_free(&scratch);
 }
 
 /* A mistake in one line can fail thousands of events, several times each. */

@@ -99,18 +99,30 @@ static enum status end(struct traced *t, bool deadline, enum status status)
 
 static struct text member_of(struct text object, struct text name)
 {
-    struct json_members members = json_members_of(json_first(object));
     struct json_value value;
-    struct text key;
 
-    while (json_members_next(&members, NULL, &key, &value))
-        if (text_equal(key, name))
-            return value.raw;
-    return TEXT_LITERAL("nil");
+    return json_find(json_first(object), name, &value) ? value.raw
+                                                       : TEXT_LITERAL("nil");
+}
+
+/* A name can come from a payload, so it is shown like a value. It keeps its
+ * quotation marks only if it needs escapes or is empty. */
+static void add_change(struct traced *t, struct text name, struct text value)
+{
+    struct buffer quoted = BUFFER_EMPTY;
+
+    json_write_string(&quoted, name);
+    if (name.len == 0 || quoted.len != name.len + 2)
+        name = buffer_text(&quoted);
+    dev_screen_value(t->trace->screen, name, detail(t));
+    buffer_append_string(&t->line, " = ");
+    dev_screen_value(t->trace->screen, value, &t->line);
+    buffer_free(&quoted);
 }
 
 static void add_changes(struct traced *t, struct text before, struct text after)
 {
+    struct buffer scratch = BUFFER_EMPTY;
     struct json_members members;
     struct json_value value;
     struct text key;
@@ -118,15 +130,14 @@ static void add_changes(struct traced *t, struct text before, struct text after)
     if (before.data[0] != '{' || after.data[0] != '{')
         return;
     members = json_members_of(json_first(after));
-    while (json_members_next(&members, NULL, &key, &value))
-        if (!text_equal(member_of(before, key), value.raw)) {
-            buffer_printf(detail(t), TEXT_FORMAT " = ", TEXT_ARGS(key));
-            dev_screen_value(t->trace->screen, value.raw, &t->line);
-        }
+    while (json_members_next(&members, &scratch, &key, &value))
+        if (!text_equal(member_of(before, key), value.raw))
+            add_change(t, key, value.raw);
     members = json_members_of(json_first(before));
-    while (json_members_next(&members, NULL, &key, &value))
+    while (json_members_next(&members, &scratch, &key, &value))
         if (text_equal(member_of(after, key), TEXT_LITERAL("nil")))
-            buffer_printf(detail(t), TEXT_FORMAT " = nil", TEXT_ARGS(key));
+            add_change(t, key, TEXT_LITERAL("nil"));
+    buffer_free(&scratch);
 }
 
 /* A state that has no JSON form leaves `json` empty. */
