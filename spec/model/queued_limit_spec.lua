@@ -21,6 +21,9 @@ local WAYS = {
   upsert = function(ctx, i) ctx:upsert("notes", { id = i }, { body = TEXT }) end,
   caught = function(ctx) pcall(emit, ctx) end,
   tried = function(ctx) ctx:try(function() emit(ctx) end) end,
+  forever = function(ctx) while true do pcall(ctx.emit, ctx, "Noted", { text = TEXT }) end end,
+  resumed = function(ctx) while true do coroutine.resume(coroutine.create(emit), ctx) end end,
+  inside = function(ctx) while true do pcall(ctx.emit, ctx, "Now", {}) end end,
   same = function(ctx, i) ctx:execute(LONG_SQL, i) end,
 }
 return {
@@ -65,6 +68,16 @@ dialect.each(function(database)
         assert.matches("^limit: handlers/a.lua:%d+: the handler queued more than 4194304 bytes", letter.reason)
       end
       assert.same({ 0, 0 }, { app:count "notes", app:count "EVENT_CAPTURE_RECORDS" })
+    end)
+
+    it("end a loop that catches the error, long before its time limit", function()
+      local count = start('memory = "4MiB", payload = "1MiB"', 1, "forever resumed inside")
+      app:moontide("run", "--until-idle")
+      local dead = app:json("dead-letters").messages
+      assert.equal(count, #dead)
+      for _, letter in ipairs(dead) do
+        assert.matches("^limit: handlers/a.lua:%d+: the handler queued more than", letter.reason)
+      end
     end)
 
     it("may reach twice limits.payload, whatever the other calls of its batch queue", function()

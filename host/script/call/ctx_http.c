@@ -383,8 +383,7 @@ void ctx_http_explain(const struct handler_code *code, struct failure *failure)
 static int suspend(lua_State *L)
 {
     limits_of(L)->suspended = true;
-    limits_of(L)->deadline = 0;
-    limits_spent(L);
+    limits_expire(L);
     limits_check(L);
     return 0;
 }

@@ -43,6 +43,8 @@ void queued_add(struct handler_code *code, lua_State *L, size_t bytes)
              "deadlines and statements; divide the work among several "
              "messages, or raise limits.memory",
              limit_of(code));
+    /* A script that caught the error would keep adding to the queue. */
+    limits_expire(L);
     lua_call_raise_host(L, &diag);
 }
 

@@ -12,8 +12,8 @@
  */
 void queued_begin(struct handler_code *code);
 
-/** Counts one effect with that much data. Past the limit, it raises an error
- * that fails the call even if the script catches it. */
+/** Counts one effect with that much data. Past the limit, it ends the call with
+ * an error that the script cannot catch. */
 void queued_add(struct handler_code *code, lua_State *L, size_t bytes);
 
 bool queued_exceeds_limit(const struct handler_code *code);

@@ -207,9 +207,10 @@ void limits_where(lua_State *L, char out[LIMITS_TEXT_SIZE])
     }
 }
 
-/* Makes every further instruction raise an error, in every coroutine. */
-static void expire(lua_State *L, struct limits *limits)
+void limits_expire(lua_State *L)
 {
+    struct limits *limits = limits_of(L);
+
     limits->expired = true;
     limits_where(L, limits->where);
     set_hook(limits, 1);
@@ -251,7 +252,7 @@ static void check_time(lua_State *L, struct limits *limits)
 
         check_clock(limits, now);
         if (now >= limits->deadline)
-            expire(L, limits);
+            limits_expire(L);
     }
     if (limits->expired)
         (void)raise_time(L, limits);

@@ -107,6 +107,10 @@ void limits_enforce_memory(lua_State *L);
  * thousand steps. */
 void limits_check(lua_State *L);
 
+/** Makes every further instruction of the outermost call raise an error, in
+ * every coroutine, so that neither pcall nor ctx:try can continue it. */
+void limits_expire(lua_State *L);
+
 /**
  * Call after a C function has waited for the script, as in a database call.
  * That time counts against the limit although it used no CPU.
