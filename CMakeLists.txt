@@ -43,7 +43,7 @@ add_compile_definitions(_GNU_SOURCE)
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wstrict-prototypes
   -Wmissing-prototypes -Wvla -Wformat=2 -Wconversion -Wsign-conversion
   -Wno-sign-conversion $<$<BOOL:${MOONTIDE_WERROR}>:-Werror>
-  -fno-strict-aliasing)
+  -fno-strict-aliasing -fno-delete-null-pointer-checks)
 # Sanitizers do not see the read of an uninitialized variable. A pattern makes it fail in tests,
 # and zeros make it harmless and repeatable in releases.
 include(CheckCCompilerFlag)
@@ -110,6 +110,8 @@ foreach(LAYER ${MOONTIDE_LAYERS})
   target_link_libraries(moontide_${LAYER} PUBLIC ${BELOW})
   set(BELOW moontide_${LAYER})
 endforeach()
+# host/base/attribute.h has the reason.
+target_compile_definitions(moontide_base PRIVATE $<$<NOT:$<CONFIG:Debug>>:WITHOUT_NONNULL>)
 add_dependencies(moontide_driver generated_sql)
 target_sources(moontide_driver PRIVATE ${GENERATED}/sql_files.c
   $<$<BOOL:${MOONTIDE_COVERAGE}>:${CMAKE_SOURCE_DIR}/spec/coverage/statements.c>)

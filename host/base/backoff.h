@@ -6,6 +6,7 @@
 #ifndef HOST_BASE_BACKOFF_H
 #define HOST_BASE_BACKOFF_H
 
+#include "base/attribute.h"
 #include "base/status.h"
 
 #include <stdbool.h>
@@ -20,8 +21,8 @@ struct backoff {
 
 struct backoff backoff_make(int64_t first_us, int64_t cap_us);
 /** Returns the next delay in microseconds: between half and all of next_us. */
-int64_t backoff_next(struct backoff *backoff);
-void backoff_reset(struct backoff *backoff);
+int64_t backoff_next(struct backoff *backoff) NONNULL(1);
+void backoff_reset(struct backoff *backoff) NONNULL(1);
 
 /** Whether a failure with this status may succeed on a later try. */
 bool backoff_helps(enum status status);

@@ -6,6 +6,7 @@
 #ifndef HOST_BASE_BUFFER_H
 #define HOST_BASE_BUFFER_H
 
+#include "base/attribute.h"
 #include "base/status.h"
 #include "base/text.h"
 
@@ -21,18 +22,20 @@ struct buffer {
 #define BUFFER_EMPTY ((struct buffer){NULL, 0, 0})
 
 /** Makes room for `more` additional bytes and the NUL. */
-void buffer_reserve(struct buffer *buffer, size_t more);
+void buffer_reserve(struct buffer *buffer, size_t more) NONNULL(1);
 /* The appended data must not point into the buffer itself. */
-void buffer_append_string(struct buffer *buffer, const char *string);
+void buffer_append_string(struct buffer *buffer, const char *string)
+    NONNULL(1, 2);
 void buffer_printf(struct buffer *buffer, const char *format, ...)
-    PRINTF_LIKE(2, 3);
+    PRINTF_LIKE(2, 3) NONNULL(1, 2);
 void buffer_vprintf(struct buffer *buffer, const char *format, va_list args)
-    PRINTF_LIKE(2, 0);
-void buffer_clear(struct buffer *buffer);
-void buffer_free(struct buffer *buffer);
+    PRINTF_LIKE(2, 0) NONNULL(1, 2);
+void buffer_clear(struct buffer *buffer) NONNULL(1);
+void buffer_free(struct buffer *buffer) NONNULL(1);
 
-static inline void buffer_append(struct buffer *buffer, const void *data,
-                                 size_t len)
+NONNULL(1)
+static inline void buffer_append(struct buffer *buffer,
+                                 NULLABLE const void *data, size_t len)
 {
     if (buffer->capacity - buffer->len <= len)
         buffer_reserve(buffer, len);
@@ -42,11 +45,13 @@ static inline void buffer_append(struct buffer *buffer, const void *data,
     buffer->data[buffer->len] = '\0';
 }
 
+NONNULL(1)
 static inline void buffer_append_text(struct buffer *buffer, struct text text)
 {
     buffer_append(buffer, text.data, text.len);
 }
 
+NONNULL(1)
 static inline void buffer_append_char(struct buffer *buffer, char c)
 {
     if (buffer->capacity - buffer->len <= 1)
@@ -55,6 +60,7 @@ static inline void buffer_append_char(struct buffer *buffer, char c)
     buffer->data[buffer->len] = '\0';
 }
 
+NONNULL(1)
 static inline struct text buffer_text(const struct buffer *buffer)
 {
     return (struct text){buffer->data != NULL ? buffer->data : "", buffer->len};
@@ -65,6 +71,8 @@ static inline struct text buffer_text(const struct buffer *buffer)
  * reason, and leaves the buffer unchanged.
  */
 enum status buffer_read_file(struct buffer *buffer, const char *path,
-                             size_t limit, struct diag *diag) MUST_CHECK;
+                             size_t limit,
+                             NULLABLE struct diag *diag) MUST_CHECK
+    NONNULL(1, 2);
 
 #endif

@@ -6,6 +6,7 @@
 #ifndef HOST_BASE_CANONICAL_H
 #define HOST_BASE_CANONICAL_H
 
+#include "base/attribute.h"
 #include "base/status.h"
 #include "base/text.h"
 
@@ -32,13 +33,13 @@ enum canonical_kind canonical_kind_of(struct text word);
  * kind, and always for CANONICAL_NONE.
  */
 bool canonical_text(enum canonical_kind kind, struct text text,
-                    char out[CANONICAL_SIZE]) MUST_CHECK;
+                    char out[CANONICAL_SIZE]) MUST_CHECK NONNULL(3);
 
 /**
  * Writes a decimal with exactly `scale` places, as its column returns it.
  * Returns false if `text` is not [+-]digits[.digits] or does not fit.
  */
 bool canonical_decimal(struct text text, int precision, int scale,
-                       char out[CANONICAL_SIZE]) MUST_CHECK;
+                       char out[CANONICAL_SIZE]) MUST_CHECK NONNULL(4);
 
 #endif

@@ -6,6 +6,7 @@
 #ifndef HOST_BASE_CLOCK_H
 #define HOST_BASE_CLOCK_H
 
+#include "base/attribute.h"
 #include "base/status.h"
 #include "base/text.h"
 
@@ -23,24 +24,25 @@ struct clock {
     bool stands;       /* for tests: only clock_advance moves the time */
 };
 
-int64_t clock_now(const struct clock *clock); /* a NULL clock has no offset */
+int64_t
+clock_now(NULLABLE const struct clock *clock); /* a NULL clock has no offset */
 
 /** Converts another clock's time, such as the database's, to this clock. */
-int64_t clock_shift(const struct clock *clock, int64_t time_us);
+int64_t clock_shift(NULLABLE const struct clock *clock, int64_t time_us);
 
 /** Moves the clock forward, never back. */
-void clock_advance(struct clock *clock, int64_t us);
+void clock_advance(struct clock *clock, int64_t us) NONNULL(1);
 
 /** Freezes or unfreezes the clock. Unfreezing adds the time that has passed
  * meanwhile. */
-void clock_stand(struct clock *clock, bool stands);
+void clock_stand(struct clock *clock, bool stands) NONNULL(1);
 
 /** Monotonic time for time limits and rates; unrelated to the wall clock. */
 int64_t clock_monotonic(void);
 
 /** Writes YYYY-MM-DDTHH:MM:SS.ffffffZ. A time outside CLOCK_MIN to CLOCK_MAX,
  * which clock_parse never returns, is clamped. */
-void clock_format(int64_t time_us, char out[CLOCK_TEXT_SIZE]);
+void clock_format(int64_t time_us, char out[CLOCK_TEXT_SIZE]) NONNULL(2);
 
 /**
  * RFC 3339, converted to UTC. Also accepts a space for the T and the offsets
@@ -48,25 +50,27 @@ void clock_format(int64_t time_us, char out[CLOCK_TEXT_SIZE]);
  * INVALID gives the reason: no offset, a leap second, a nonexistent date.
  */
 enum status clock_parse(struct text t, int64_t *time_us,
-                        struct diag *diag) MUST_CHECK;
+                        NULLABLE struct diag *diag) MUST_CHECK NONNULL(2);
 
 /** Parses a duration such as "250ms", "1.5s", "1h30m", "7d", "2w" or a bare
  * number of seconds. */
 enum status clock_parse_duration(struct text t, int64_t *us,
-                                 struct diag *diag) MUST_CHECK;
+                                 NULLABLE struct diag *diag) MUST_CHECK
+    NONNULL(2);
 
 /** Formats for clock_parse_duration, in the largest unit that is exact. */
 #define CLOCK_DURATION_SIZE 24
-void clock_format_duration(int64_t us, char out[CLOCK_DURATION_SIZE]);
+void clock_format_duration(int64_t us, char out[CLOCK_DURATION_SIZE])
+    NONNULL(2);
 
 /** Parses a size such as "64MiB", "1GiB", "512KiB", "10MB" or "100" (bytes). */
 enum status clock_parse_size(struct text t, int64_t *bytes,
-                             struct diag *diag) MUST_CHECK;
+                             NULLABLE struct diag *diag) MUST_CHECK NONNULL(2);
 
 /** The nanoseconds that clock_parse drops from a valid time: 0 to 999. */
 int clock_nanos(struct text t);
 /** Like clock_format, with three more digits unless `nanos` is 0. */
 void clock_format_nanos(int64_t time_us, int nanos,
-                        char out[CLOCK_TEXT_SIZE + 3]);
+                        char out[CLOCK_TEXT_SIZE + 3]) NONNULL(3);
 
 #endif

@@ -6,12 +6,13 @@
 #ifndef HOST_BASE_DESCRIPTOR_H
 #define HOST_BASE_DESCRIPTOR_H
 
+#include "base/attribute.h"
 #include "base/text.h"
 
 #include <sys/types.h>
 
 /** Like a blocking read(2), including EINTR. */
-ssize_t descriptor_read(int fd, char *out, size_t size);
+ssize_t descriptor_read(int fd, char *out, size_t size) NONNULL(2);
 
 /** Writes all bytes, or returns false and sets errno. A signal ends the wait
  * with EINTR, so that a command can be stopped while its reader is stalled. */

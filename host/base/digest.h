@@ -5,6 +5,7 @@
 #ifndef HOST_BASE_DIGEST_H
 #define HOST_BASE_DIGEST_H
 
+#include "base/attribute.h"
 #include "base/text.h"
 
 #include <sodium.h>
@@ -19,15 +20,15 @@ struct digest {
     crypto_generichash_state state;
 };
 
-void digest_begin(struct digest *digest);
+void digest_begin(struct digest *digest) NONNULL(1);
 
 /** Adds a text with its length, so that "ab", "c" differs from "a", "bc". A
  * text whose .data is NULL differs from an empty text. */
-void digest_text(struct digest *digest, struct text text);
+void digest_text(struct digest *digest, struct text text) NONNULL(1);
 
-void digest_integer(struct digest *digest, int64_t value);
+void digest_integer(struct digest *digest, int64_t value) NONNULL(1);
 
 /** Writes the digest and a NUL. Call digest_begin before reusing `digest`. */
-void digest_end(struct digest *digest, char out[DIGEST_LEN + 1]);
+void digest_end(struct digest *digest, char out[DIGEST_LEN + 1]) NONNULL(1, 2);
 
 #endif

@@ -7,6 +7,7 @@
 #ifndef HOST_BASE_JSON_H
 #define HOST_BASE_JSON_H
 
+#include "base/attribute.h"
 #include "base/buffer.h"
 #include "base/status.h"
 #include "base/text.h"
@@ -36,13 +37,13 @@ struct json_value {
  * INVALID says why and at which byte offset (0-based, also in *offset, which
  * may be NULL).
  */
-enum status json_check(struct text t, size_t *offset,
-                       struct diag *diag) MUST_CHECK;
+enum status json_check(struct text t, NULLABLE size_t *offset,
+                       NULLABLE struct diag *diag) MUST_CHECK;
 
 /** Like json_check, for an object that wraps payloads. The outer object does
  * not count toward JSON_DEPTH_MAX. */
-enum status json_check_envelope(struct text t, size_t *offset,
-                                struct diag *diag) MUST_CHECK;
+enum status json_check_envelope(struct text t, NULLABLE size_t *offset,
+                                NULLABLE struct diag *diag) MUST_CHECK;
 
 /**
  * Checks an object and finds the raw value of its last member called `name`, in
@@ -50,7 +51,8 @@ enum status json_check_envelope(struct text t, size_t *offset,
  * returns false for cases that need a full decoder: invalid text, escaped
  * names, deep nesting and numbers that might overflow.
  */
-bool json_find_scalar(struct text t, struct text name, struct text *raw);
+bool json_find_scalar(struct text t, struct text name, struct text *raw)
+    NONNULL(3);
 
 /** First value of checked text (white space skipped). */
 struct json_value json_first(struct text t);
@@ -64,28 +66,31 @@ struct json_members json_members_of(struct json_value object);
 /** Reads the next member, or returns false at the end. `key` is decoded into
  * `scratch` when it has escapes. */
 bool json_members_next(struct json_members *members, struct buffer *scratch,
-                       struct text *key, struct json_value *value);
+                       struct text *key, struct json_value *value)
+    NONNULL(1, 2, 3, 4);
 
 /** Reads the next item of a checked array, or the value of the next member of a
  * checked object. Returns false at the end. `items` comes from
  * json_members_of. */
-bool json_items_next(struct json_members *items, struct json_value *value);
+bool json_items_next(struct json_members *items, struct json_value *value)
+    NONNULL(1, 2);
 
 /** Finds the last member called `name`, which is the one that a handler sees.
  * Returns false if there is none, or if `object` is another kind of value. */
 bool json_find(struct json_value object, struct text name,
-               struct json_value *value);
+               struct json_value *value) NONNULL(3);
 
 /** Decodes the string value `v` to `out` (appended). It may contain NUL. */
-void json_decode_string(struct json_value v, struct buffer *out);
+void json_decode_string(struct json_value v, struct buffer *out) NONNULL(2);
 
 /** Reads a number without fraction or exponent as an int64. Returns false for
  * any other value. */
-bool json_decode_int64(struct json_value v, int64_t *out);
+bool json_decode_int64(struct json_value v, int64_t *out) NONNULL(2);
 
 /** Appends `t` (any valid UTF-8) as a JSON string with quotes. */
-void json_write_string(struct buffer *out, struct text t);
+void json_write_string(struct buffer *out, struct text t) NONNULL(1);
 /** Appends `"key":` (preceded by a comma unless *first; clears *first). */
-void json_write_key(struct buffer *out, bool *first, const char *key);
+void json_write_key(struct buffer *out, bool *first, const char *key)
+    NONNULL(1, 2, 3);
 
 #endif

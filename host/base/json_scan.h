@@ -5,6 +5,8 @@
 #ifndef HOST_BASE_JSON_SCAN_H
 #define HOST_BASE_JSON_SCAN_H
 
+#include "base/attribute.h"
+
 #include <stdint.h>
 #include <string.h>
 
@@ -29,6 +31,7 @@ static inline uint64_t json_scan_hits(uint64_t word)
 }
 
 /** The first quote, backslash or control character in `at` to `end`. */
+NONNULL(1, 2)
 static inline const char *json_scan_special(const char *at, const char *end)
 {
     while (end - at >= 8) {
@@ -47,6 +50,7 @@ static inline const char *json_scan_special(const char *at, const char *end)
 }
 
 /** Like json_scan_special, but also stops at non-ASCII bytes. */
+NONNULL(1, 2)
 static inline const char *json_scan_special_or_high(const char *at,
                                                     const char *end)
 {

@@ -5,10 +5,11 @@
 #ifndef HOST_BASE_KEY_LIST_H
 #define HOST_BASE_KEY_LIST_H
 
+#include "base/attribute.h"
 #include "base/buffer.h"
 
 /** Appends a line for a key, which is valid UTF-8 and not empty. */
-void key_list_write(struct buffer *out, struct text key);
+void key_list_write(struct buffer *out, struct text key) NONNULL(1);
 
 /** Receives a key, whose bytes are valid during the call. */
 typedef enum status (*key_list_fn)(void *arg, struct text key,
@@ -16,7 +17,7 @@ typedef enum status (*key_list_fn)(void *arg, struct text key,
 
 /** Calls `fn` for each line that is not empty. USAGE for an invalid line. An
  * error names its line. */
-enum status key_list_each(struct text list, key_list_fn fn, void *arg,
-                          struct diag *diag) MUST_CHECK;
+enum status key_list_each(struct text list, key_list_fn fn, NULLABLE void *arg,
+                          struct diag *diag) MUST_CHECK NONNULL(2, 4);
 
 #endif

@@ -7,6 +7,7 @@
 #ifndef HOST_BASE_LOG_H
 #define HOST_BASE_LOG_H
 
+#include "base/attribute.h"
 #include "base/buffer.h"
 #include "base/clock.h"
 #include "base/status.h"
@@ -47,22 +48,23 @@ struct log_about {
 /** log_write(log, level, about, format, ...); `about` may be NULL. */
 #define log_write(...) log_write_at(LOG_PLACE, __VA_ARGS__)
 
-void log_write_at(const char *place, const struct log *log,
-                  enum log_level level, const struct log_about *about,
-                  const char *format, ...) PRINTF_LIKE(5, 6);
+void log_write_at(const char *place, NULLABLE const struct log *log,
+                  enum log_level level, NULLABLE const struct log_about *about,
+                  const char *format, ...) PRINTF_LIKE(5, 6) NONNULL(1, 5);
 
 /** Writes the lines that rate limiting held back and that are now due.
  * Long-running callers call it periodically, and with `all` before they
  * exit. */
-void log_report(const struct log *log, bool all);
+void log_report(const struct log *log, bool all) NONNULL(1);
 
 /** Appends a pair for log_about.fields, quoting the value if needed. */
-void log_field(struct buffer *fields, const char *key, struct text value);
+void log_field(struct buffer *fields, const char *key, struct text value)
+    NONNULL(1, 2);
 
 /** Parses "debug", "info", "warn" or "error". Returns false for any other
  * word. */
-bool log_parse_level(const char *word, enum log_level *level);
+bool log_parse_level(const char *word, enum log_level *level) NONNULL(1, 2);
 /** Parses "text", "logfmt" or "json". Returns false for any other word. */
-bool log_parse_format(const char *word, enum log_format *format);
+bool log_parse_format(const char *word, enum log_format *format) NONNULL(1, 2);
 
 #endif

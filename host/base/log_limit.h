@@ -8,6 +8,7 @@
 #ifndef HOST_BASE_LOG_LIMIT_H
 #define HOST_BASE_LOG_LIMIT_H
 
+#include "base/attribute.h"
 #include "base/buffer.h"
 #include "base/clock.h"
 
@@ -31,7 +32,7 @@ struct log_line {
 };
 
 struct log_limit *log_limit_new(void);
-void log_limit_free(struct log_limit *limit); /* NULL is allowed */
+void log_limit_free(NULLABLE struct log_limit *limit); /* NULL is allowed */
 
 /**
  * Whether a line of kind `id` may be written at `now` (monotonic). If so,
@@ -39,22 +40,22 @@ void log_limit_free(struct log_limit *limit); /* NULL is allowed */
  * must call log_limit_keep.
  */
 bool log_limit_pass(struct log_limit *limit, uint64_t id, int64_t now,
-                    int64_t *left_out);
+                    int64_t *left_out) NONNULL(1, 4);
 /** Stores a suppressed line, taking ownership of its buffers. */
-void log_limit_keep(struct log_limit *limit, uint64_t id,
-                    struct log_line *line);
+void log_limit_keep(struct log_limit *limit, uint64_t id, struct log_line *line)
+    NONNULL(1, 3);
 /**
  * Takes the next kept line that is due, or any with `all`. *left_out counts the
  * other lines suppressed before it. Returns false if there is none; otherwise
  * the caller must call log_line_free.
  */
 bool log_limit_next(struct log_limit *limit, int64_t now, bool all,
-                    struct log_line *line, int64_t *left_out);
+                    struct log_line *line, int64_t *left_out) NONNULL(1, 4, 5);
 
 /** Resets the limit and drops the kept lines. Write the kept lines before
  * calling it. */
-void log_limit_forget(struct log_limit *limit);
+void log_limit_forget(struct log_limit *limit) NONNULL(1);
 
-void log_line_free(struct log_line *line);
+void log_line_free(struct log_line *line) NONNULL(1);
 
 #endif

@@ -9,6 +9,7 @@
 #ifndef HOST_BASE_LOG_QUEUE_H
 #define HOST_BASE_LOG_QUEUE_H
 
+#include "base/attribute.h"
 #include "base/log.h"
 
 #include <signal.h>
@@ -22,11 +23,11 @@ struct log_queue; /* base/log_queue.c */
  * thread cannot start. */
 enum status log_queue_open(int fd, enum log_format format,
                            struct log_queue **queue, FILE **stream,
-                           struct diag *diag) MUST_CHECK;
+                           struct diag *diag) MUST_CHECK NONNULL(3, 4, 5);
 
 /** Waits until the queued entries are written. Once *stop is nonzero, it waits
  * at most one more second. A NULL `stop` is treated as nonzero. */
 void log_queue_drain(struct log_queue *queue,
-                     const volatile sig_atomic_t *stop);
+                     NULLABLE const volatile sig_atomic_t *stop) NONNULL(1);
 
 #endif

@@ -5,6 +5,7 @@
 #ifndef HOST_BASE_MAP_H
 #define HOST_BASE_MAP_H
 
+#include "base/attribute.h"
 #include "base/text.h"
 
 #include <stdint.h>
@@ -21,18 +22,19 @@ struct map {
 #define MAP_ABSENT INT64_C(-1)
 
 /** The value stored under `key`, MAP_ABSENT when there is none. */
-int64_t map_get(const struct map *map, struct text key);
+int64_t map_get(const struct map *map, struct text key) NONNULL(1);
 
 /**
  * Returns the value under `key`. If there is none, it first stores `value` (>=
  * 0) and sets *added. One probe thus finds or inserts.
  */
-int64_t map_put(struct map *map, struct text key, int64_t value, bool *added);
+int64_t map_put(struct map *map, struct text key, int64_t value, bool *added)
+    NONNULL(1, 4);
 
 /** Replaces the value (>= 0) of an existing key. */
-void map_set(struct map *map, struct text key, int64_t value);
+void map_set(struct map *map, struct text key, int64_t value) NONNULL(1);
 
-void map_clear(struct map *map); /* keeps the memory */
-void map_free(struct map *map);
+void map_clear(struct map *map) NONNULL(1); /* keeps the memory */
+void map_free(struct map *map) NONNULL(1);
 
 #endif

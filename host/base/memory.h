@@ -9,12 +9,16 @@
 #ifndef HOST_BASE_MEMORY_H
 #define HOST_BASE_MEMORY_H
 
+#include "base/attribute.h"
+
 #include <stddef.h>
 
-void *mem_alloc(size_t size);                         /* zeroed */
-void *mem_grow(void *old, size_t count, size_t size); /* overflow-checked */
-char *mem_copy_text(const char *text, size_t len);    /* NUL-terminated copy */
-void mem_free(void *memory);                          /* NULL is allowed */
+void *mem_alloc(size_t size); /* zeroed */
+void *mem_grow(NULLABLE void *old, size_t count,
+               size_t size); /* overflow-checked */
+char *mem_copy_text(NULLABLE const char *text,
+                    size_t len);      /* NUL-terminated copy */
+void mem_free(NULLABLE void *memory); /* NULL is allowed */
 
 /** Returns 0 if the process may make memory executable, or else the errno. */
 int mem_check_executable(void);

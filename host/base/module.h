@@ -6,6 +6,7 @@
 #ifndef HOST_BASE_MODULE_H
 #define HOST_BASE_MODULE_H
 
+#include "base/attribute.h"
 #include "base/buffer.h"
 #include "base/status.h"
 
@@ -21,11 +22,12 @@ struct module {
 
 /** Replaces `path` with that of a file in the connectors' folder. False if it
  * is not installed. */
-bool module_find(const char *name, const char *ending, struct buffer *path);
+bool module_find(const char *name, const char *ending, struct buffer *path)
+    NONNULL(1, 2, 3);
 
 /** Returns the exported table. NULL, with CONFIG in `diag`: the module or its
  * library, the Debian package `package`, is missing. */
 const void *module_load(const char *name, const char *package,
-                        struct diag *diag);
+                        struct diag *diag) NONNULL(1, 2, 3);
 
 #endif

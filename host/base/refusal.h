@@ -6,6 +6,7 @@
 #ifndef HOST_BASE_REFUSAL_H
 #define HOST_BASE_REFUSAL_H
 
+#include "base/attribute.h"
 #include "base/status.h"
 
 #include <stdio.h>
@@ -21,13 +22,16 @@
 #define REFUSAL_ARCHIVED    "stream-archived"
 
 /** Call it after diag_set. `diag` may be NULL. Returns REFUSED. */
-static inline enum status refusal_set(struct diag *diag, const char *cause)
+NONNULL(2)
+static inline enum status refusal_set(NULLABLE struct diag *diag,
+                                      const char *cause)
 {
     if (diag != NULL)
         snprintf(diag->constraint, sizeof(diag->constraint), "%s", cause);
     return STATUS_REFUSED;
 }
 
+NONNULL(2, 3)
 static inline bool refusal_is(enum status status, const struct diag *diag,
                               const char *cause)
 {

@@ -11,6 +11,7 @@
 #ifndef HOST_BASE_RESULT_H
 #define HOST_BASE_RESULT_H
 
+#include "base/attribute.h"
 #include "base/buffer.h"
 #include "base/uuid.h"
 
@@ -54,64 +55,77 @@ struct result {
 
 /** Appends the object, or its shape, to r->out. */
 void result_write(const struct result *r, const struct result_type *type,
-                  const void *value);
+                  NULLABLE const void *value) NONNULL(1, 2);
 
 /** Write an object that has no type, around calls for its members. */
-struct result result_begin(struct buffer *out);
-void result_end(struct result *r);
+struct result result_begin(struct buffer *out) NONNULL(1);
+void result_end(struct result *r) NONNULL(1);
 
 /** Guards members with "?". Both are always true for a shape. */
-bool result_if(const struct result *r, bool present);
-bool result_details(const struct result *r);
+bool result_if(const struct result *r, bool present) NONNULL(1);
+bool result_details(const struct result *r) NONNULL(1);
 
 /** Invalid UTF-8, which another program may have stored, becomes '?'. */
-void result_text(struct result *r, const char *key, struct text value);
-void result_string(struct result *r, const char *key, const char *value);
+void result_text(struct result *r, const char *key, struct text value)
+    NONNULL(1, 2);
+void result_string(struct result *r, const char *key,
+                   NULLABLE const char *value) NONNULL(1, 2);
 /** Its shape allows only this word. */
-void result_constant(struct result *r, const char *key, const char *word);
-void result_integer(struct result *r, const char *key, int64_t value);
+void result_constant(struct result *r, const char *key, const char *word)
+    NONNULL(1, 2, 3);
+void result_integer(struct result *r, const char *key, int64_t value)
+    NONNULL(1, 2);
 void result_integer_if(struct result *r, const char *key, bool known,
-                       int64_t value);
+                       int64_t value) NONNULL(1, 2);
 /** Has three decimals. A negative number is empty if the key allows that. */
-void result_number(struct result *r, const char *key, double value);
-void result_bool(struct result *r, const char *key, bool value);
-void result_time(struct result *r, const char *key, int64_t time_us);
-void result_id(struct result *r, const char *key, const struct uuid *id);
-void result_texts(struct result *r, const char *key, const struct text *items,
-                  size_t count);
-void result_integers(struct result *r, const char *key, const int64_t *items,
-                     size_t count);
-void result_times(struct result *r, const char *key, const int64_t *items,
-                  size_t count);
-void result_words(struct result *r, const char *key, const char *const *items,
-                  size_t count);
+void result_number(struct result *r, const char *key, double value)
+    NONNULL(1, 2);
+void result_bool(struct result *r, const char *key, bool value) NONNULL(1, 2);
+void result_time(struct result *r, const char *key, int64_t time_us)
+    NONNULL(1, 2);
+void result_id(struct result *r, const char *key,
+               NULLABLE const struct uuid *id) NONNULL(1, 2);
+void result_texts(struct result *r, const char *key,
+                  NULLABLE const struct text *items, size_t count)
+    NONNULL(1, 2);
+void result_integers(struct result *r, const char *key,
+                     NULLABLE const int64_t *items, size_t count) NONNULL(1, 2);
+void result_times(struct result *r, const char *key,
+                  NULLABLE const int64_t *items, size_t count) NONNULL(1, 2);
+void result_words(struct result *r, const char *key,
+                  NULLABLE const char *const *items, size_t count)
+    NONNULL(1, 2);
 /** `items` ends with NULL, or is NULL. */
 void result_strings(struct result *r, const char *key,
-                    const char *const *items);
+                    NULLABLE const char *const *items) NONNULL(1, 2);
 /** JSON as it is stored. Invalid JSON is written as a string. */
-void result_document(struct result *r, const char *key, struct text json);
+void result_document(struct result *r, const char *key, struct text json)
+    NONNULL(1, 2);
 /** JSON that is known to be valid. */
-void result_json(struct result *r, const char *key, struct text json);
+void result_json(struct result *r, const char *key, struct text json)
+    NONNULL(1, 2);
 void result_object(struct result *r, const char *key,
-                   const struct result_type *type, const void *value);
+                   const struct result_type *type, NULLABLE const void *value)
+    NONNULL(1, 2, 3);
 void result_list(struct result *r, const char *key,
-                 const struct result_type *type, const void *items,
-                 size_t count);
+                 const struct result_type *type, NULLABLE const void *items,
+                 size_t count) NONNULL(1, 2, 3);
 /** A list whose items were written earlier, each with result_add. */
 void result_added(struct result *r, const char *key,
-                  const struct result_type *type, struct text items);
+                  const struct result_type *type, struct text items)
+    NONNULL(1, 2, 3);
 void result_add(struct buffer *items, const struct result_type *type,
-                const void *value);
+                const void *value) NONNULL(1, 2, 3);
 /** An object with any keys. The type's function writes one member per item, and
  * passes its key through result_name. */
 void result_map(struct result *r, const char *key,
-                const struct result_type *type, const void *items,
-                size_t count);
-const char *result_name(struct result *r, const char *name);
+                const struct result_type *type, NULLABLE const void *items,
+                size_t count) NONNULL(1, 2, 3);
+const char *result_name(struct result *r, NULLABLE const char *name) NONNULL(1);
 
 /** Starts any other member. If the result is true, the caller appends the
  * value to r->out. `shape` is a word such as "integer", or JSON. */
 bool result_member(struct result *r, const char *key, const char *shape,
-                   bool empty);
+                   bool empty) NONNULL(1, 2, 3);
 
 #endif

@@ -8,11 +8,10 @@
 #ifndef HOST_BASE_STATUS_H
 #define HOST_BASE_STATUS_H
 
+#include "base/attribute.h"
+
 #include <stdbool.h>
 #include <stddef.h>
-
-#define MUST_CHECK             __attribute__((warn_unused_result))
-#define PRINTF_LIKE(fmt, args) __attribute__((format(printf, fmt, args)))
 
 /* Columns: name, value, word. The comments give the meaning or the response. */
 #define STATUS_MAP(X)                                                          \
@@ -69,18 +68,19 @@ struct diag {
 const char *status_word(enum status status);
 
 /** Fills `diag` (may be NULL) and returns `status`. */
-enum status diag_set(struct diag *diag, enum status status, const char *format,
-                     ...) PRINTF_LIKE(3, 4);
+enum status diag_set(NULLABLE struct diag *diag, enum status status,
+                     const char *format, ...) PRINTF_LIKE(3, 4) NONNULL(3);
 
 /** Prefixes the message with "context: ". Returns its status. */
-enum status diag_wrap(struct diag *diag, const char *format, ...)
-    PRINTF_LIKE(2, 3);
+enum status diag_wrap(NULLABLE struct diag *diag, const char *format, ...)
+    PRINTF_LIKE(2, 3) NONNULL(2);
 /** Appends to the message. Returns its status. */
-enum status diag_append(struct diag *diag, const char *format, ...)
-    PRINTF_LIKE(2, 3);
+enum status diag_append(NULLABLE struct diag *diag, const char *format, ...)
+    PRINTF_LIKE(2, 3) NONNULL(2);
 
 /** Stores the message's first quoted name, without its schema, in
  * diag->constraint. Does nothing if there is none. */
-void diag_name_quoted(struct diag *diag, const char *message, char quote);
+void diag_name_quoted(NULLABLE struct diag *diag, const char *message,
+                      char quote) NONNULL(2);
 
 #endif

@@ -6,6 +6,8 @@
 #ifndef HOST_BASE_SYSTEM_H
 #define HOST_BASE_SYSTEM_H
 
+#include "base/attribute.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -25,10 +27,10 @@ void system_sleep(int64_t us);
 
 /** Fills up to 256 bytes with random numbers that are fit for keys. Early in
  * boot it waits for the kernel, and it aborts if the kernel has none. */
-void system_random(void *bytes, size_t size);
+void system_random(void *bytes, size_t size) NONNULL(1);
 
 /** Like system_random, but returns false instead of waiting or aborting. */
-bool system_try_random(void *bytes, size_t size);
+bool system_try_random(void *bytes, size_t size) NONNULL(1);
 
 int system_process_id(void);
 

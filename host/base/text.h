@@ -6,6 +6,8 @@
 #ifndef HOST_BASE_TEXT_H
 #define HOST_BASE_TEXT_H
 
+#include "base/attribute.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
@@ -20,7 +22,7 @@ struct text {
 #define TEXT_FORMAT     "%.*s"
 #define TEXT_ARGS(t)    (int)((t).len), ((t).data != NULL ? (t).data : "")
 
-static inline struct text text_of(const char *string)
+static inline struct text text_of(NULLABLE const char *string)
 {
     return (struct text){string, string != NULL ? strlen(string) : 0};
 }
@@ -63,15 +65,16 @@ size_t text_utf8_prefix_chars(struct text t, size_t chars);
  * Writes `t` to `out` (at most size - 1 bytes and a NUL) with every byte that
  * is not part of valid UTF-8, and every NUL, replaced by '?'.
  */
-void text_clean(struct text t, char *out, size_t size);
+void text_clean(struct text t, char *out, size_t size) NONNULL(2);
 
 /**
  * The candidate nearest to `word` by edit distance, or NULL when none is near
  * enough to be worth suggesting. `candidates` ends with NULL.
  */
-const char *text_nearest(const char *word, const char *const *candidates);
+const char *text_nearest(const char *word, const char *const *candidates)
+    NONNULL(1, 2);
 /** Like text_nearest, with an edit distance of at most `wrong`. */
 const char *text_nearest_within(const char *word, const char *const *candidates,
-                                size_t wrong);
+                                size_t wrong) NONNULL(1, 2);
 
 #endif

@@ -5,6 +5,8 @@
 #ifndef HOST_BASE_UTF8_H
 #define HOST_BASE_UTF8_H
 
+#include "base/attribute.h"
+
 #include <stddef.h>
 #include <stdint.h>
 
@@ -13,6 +15,7 @@
 /** Returns the length of the valid character at `at` (before `end`). Returns 0
  * for a stray or missing tail byte, an overlong form, a surrogate or a value
  * above U+10FFFF. */
+NONNULL(1, 2)
 static inline size_t utf8_char(const char *at, const char *end)
 {
     const uint8_t *b = (const uint8_t *)at;
@@ -43,6 +46,7 @@ static inline size_t utf8_char(const char *at, const char *end)
 }
 
 /** Writes the UTF-8 form of a code point, returns its length. */
+NONNULL(2)
 static inline size_t utf8_encode(uint32_t code, char out[4])
 {
     if (code < 0x80) {

@@ -4,6 +4,7 @@
 #ifndef HOST_BASE_UUID_H
 #define HOST_BASE_UUID_H
 
+#include "base/attribute.h"
 #include "base/text.h"
 
 #include <stdint.h>
@@ -28,26 +29,29 @@ struct uuid_source {
 };
 
 /** Time-ordered id for `now_us` (microseconds since 1970, UTC). */
-struct uuid uuid_v7(struct uuid_source *source, int64_t now_us);
+struct uuid uuid_v7(struct uuid_source *source, int64_t now_us) NONNULL(1);
 
 /** Derives the fixed id of a name within a namespace. */
-struct uuid uuid_v5(const struct uuid *space, struct text name);
+struct uuid uuid_v5(const struct uuid *space, struct text name) NONNULL(1);
 
 /**
  * Accepts 8-4-4-4-12 hex digits in either case, nothing else (no braces, no
  * missing dashes). False leaves *uuid alone.
  */
-bool uuid_parse(struct text t, struct uuid *uuid);
+bool uuid_parse(struct text t, struct uuid *uuid) NONNULL(2);
 
 /** Writes 36 lower-case characters and a NUL. */
-void uuid_format(const struct uuid *uuid, char out[UUID_TEXT_LEN + 1]);
+void uuid_format(const struct uuid *uuid, char out[UUID_TEXT_LEN + 1])
+    NONNULL(1, 2);
 
+NONNULL(1, 2)
 static inline bool uuid_equal(const struct uuid *a, const struct uuid *b)
 {
     return memcmp(a->bytes, b->bytes, sizeof(a->bytes)) == 0;
 }
 
 /** Returns the id's 16 bytes, for use as a map key. */
+NONNULL(1)
 static inline struct text uuid_bytes(const struct uuid *id)
 {
     return (struct text){(const char *)id->bytes, sizeof(id->bytes)};
@@ -55,6 +59,6 @@ static inline struct text uuid_bytes(const struct uuid *id)
 
 /** If `text` is a UUID with letters, writes its other usual spelling: capitals
  * for lower case, and otherwise lower case. */
-bool uuid_twin(struct text text, char twin[UUID_TEXT_LEN + 1]);
+bool uuid_twin(struct text text, char twin[UUID_TEXT_LEN + 1]) NONNULL(2);
 
 #endif

@@ -6,6 +6,7 @@
 #ifndef HOST_BASE_TELEMETRY_BUSY_KEYS_H
 #define HOST_BASE_TELEMETRY_BUSY_KEYS_H
 
+#include "base/attribute.h"
 #include "base/text.h"
 
 #include <stdint.h>
@@ -34,9 +35,9 @@ int64_t busy_keys_tag(struct text key);
 
 /** Counts a sample that represents `seen.messages` messages. */
 void busy_keys_add(struct busy_keys *keys, struct text key,
-                   struct busy_key seen);
+                   struct busy_key seen) NONNULL(1);
 
 /** The most frequent of the keys that were seen more than once. */
-struct busy_key busy_keys_top(const struct busy_keys *keys);
+struct busy_key busy_keys_top(const struct busy_keys *keys) NONNULL(1);
 
 #endif

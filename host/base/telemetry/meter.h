@@ -8,6 +8,7 @@
 #ifndef HOST_BASE_TELEMETRY_METER_H
 #define HOST_BASE_TELEMETRY_METER_H
 
+#include "base/attribute.h"
 #include "base/telemetry/busy_keys.h"
 
 #include <stdatomic.h>
@@ -56,22 +57,24 @@ struct meter {
 
 /* These three accept a NULL meter. They return the previous account or phase,
  * which the caller restores with another call. */
-struct meter_account *meter_switch(struct meter *meter,
-                                   struct meter_account *account);
-enum meter_item meter_enter(struct meter *meter, enum meter_item phase);
+struct meter_account *meter_switch(NULLABLE struct meter *meter,
+                                   NULLABLE struct meter_account *account);
+enum meter_item meter_enter(NULLABLE struct meter *meter,
+                            enum meter_item phase);
 /** Like meter_switch directly after meter_enter, whose reading it uses. It does
  * nothing unless both accounts are set. */
-struct meter_account *meter_assign(struct meter *meter,
-                                   struct meter_account *account);
+struct meter_account *meter_assign(NULLABLE struct meter *meter,
+                                   NULLABLE struct meter_account *account);
 
 /** Moves one of `members` equal parts of the shared account to `account`. Call
  * it for each member, counting `members` down to 1. */
 void meter_share(struct meter *meter, struct meter_account *account,
-                 int64_t members);
+                 int64_t members) NONNULL(1, 2);
 
 /* These measure a wait between two steps, while the worker does other work. */
-void meter_await(struct meter_account *account, enum meter_item phase);
-void meter_await_end(struct meter_account *account);
+void meter_await(struct meter_account *account, enum meter_item phase)
+    NONNULL(1);
+void meter_await_end(struct meter_account *account) NONNULL(1);
 
 /** The item's name in metrics, JSON and stored figures. */
 const char *meter_word(enum meter_item item);

@@ -5,6 +5,8 @@
 #ifndef HOST_BASE_TELEMETRY_METRICS_H
 #define HOST_BASE_TELEMETRY_METRICS_H
 
+#include "base/attribute.h"
+
 #include <stddef.h>
 #include <stdint.h>
 
@@ -43,23 +45,27 @@ struct metrics_histogram {
 };
 
 size_t metrics_size(void);
-void metrics_observe(struct metrics_histogram *histogram, int64_t us);
+void metrics_observe(struct metrics_histogram *histogram, int64_t us)
+    NONNULL(1);
 
 /* Adds `amount` to a metric. `metrics` may be NULL. `name` and `detail` are the
  * values of the metric's first and second label, or "". */
-void metrics_add(struct metrics *metrics, enum metric metric, const char *name,
-                 const char *detail, int64_t amount);
-void metrics_merge(struct metrics *metrics, enum metric metric,
-                   const char *name, const struct metrics_histogram *histogram);
-void metrics_time(struct metrics *metrics, enum metric metric, const char *name,
-                  int64_t us);
+void metrics_add(NULLABLE struct metrics *metrics, enum metric metric,
+                 const char *name, const char *detail, int64_t amount)
+    NONNULL(3, 4);
+void metrics_merge(NULLABLE struct metrics *metrics, enum metric metric,
+                   const char *name, const struct metrics_histogram *histogram)
+    NONNULL(3, 4);
+void metrics_time(NULLABLE struct metrics *metrics, enum metric metric,
+                  const char *name, int64_t us) NONNULL(3);
 
 typedef void (*metrics_visit_fn)(void *arg, const char *name,
                                  const char *detail, int64_t value);
 /** Visits every series of a counter, in no particular order. */
-void metrics_each(const struct metrics *metrics, enum metric metric,
-                  metrics_visit_fn visit, void *arg);
+void metrics_each(NULLABLE const struct metrics *metrics, enum metric metric,
+                  metrics_visit_fn visit, NULLABLE void *arg) NONNULL(3);
 
-void metrics_expose(const struct metrics *metrics, struct exposition *e);
+void metrics_expose(NULLABLE const struct metrics *metrics,
+                    struct exposition *e) NONNULL(2);
 
 #endif

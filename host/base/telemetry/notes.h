@@ -10,6 +10,7 @@
 #define HOST_BASE_TELEMETRY_NOTES_H
 
 #include "base/arena.h"
+#include "base/attribute.h"
 #include "base/log.h"
 #include "base/telemetry/telemetry.h"
 
@@ -40,20 +41,21 @@ struct notes {
 };
 
 /** The arguments are borrowed. */
-struct notes *notes_new(const struct log *log,
-                        const struct telemetry *telemetry);
-void notes_free(struct notes *notes); /* NULL is allowed */
+struct notes *notes_new(NULLABLE const struct log *log,
+                        const struct telemetry *telemetry) NONNULL(2);
+void notes_free(NULLABLE struct notes *notes); /* NULL is allowed */
 
 /** Logs the sentence with a rate limit, and counts the note. */
 void notes_add(struct notes *notes, enum note_kind kind, const char *consumer,
-               const char *subject, const char *sentence);
+               const char *subject, const char *sentence) NONNULL(1, 3, 4, 5);
 /** Empties the list of unsaved notes. */
-void notes_clear(struct notes *notes);
+void notes_clear(struct notes *notes) NONNULL(1);
 
 /** The kind's name in metrics, JSON and stored rows. */
 const char *notes_word(enum note_kind kind);
 /** Appends a clause such as "step 'payment' timed out". `word` may be a kind
  * of a later release. */
-void notes_describe(const char *word, const char *subject, struct buffer *out);
+void notes_describe(const char *word, const char *subject, struct buffer *out)
+    NONNULL(1, 2, 3);
 
 #endif

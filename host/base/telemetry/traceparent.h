@@ -5,6 +5,7 @@
 #define HOST_BASE_TELEMETRY_TRACEPARENT_H
 
 #include "base/arena.h"
+#include "base/attribute.h"
 #include "base/buffer.h"
 
 #include <stdint.h>
@@ -24,12 +25,12 @@ struct text traceparent_get(struct text metadata);
  * unchanged if the metadata or `value` is invalid, or if the result would
  * exceed `limit` bytes. */
 struct text traceparent_set(struct text metadata, struct text value,
-                            int64_t limit, struct arena *arena);
+                            int64_t limit, struct arena *arena) NONNULL(4);
 
 /** Like traceparent_set, but keeps a traceparent that the metadata already
  * has. */
 struct text traceparent_default(struct text metadata, struct text value,
-                                int64_t limit, struct arena *arena);
+                                int64_t limit, struct arena *arena) NONNULL(4);
 
 /** Compares two metadata objects, ignoring the traceparent, which changes with
  * each retry. */
@@ -37,6 +38,7 @@ bool traceparent_same_metadata(struct text a, struct text b);
 
 /** Appends a form of the metadata that is equal for two objects if only their
  * traceparents differ. Returns false if the metadata is no object. */
-bool traceparent_write_others(struct text metadata, struct buffer *out);
+bool traceparent_write_others(struct text metadata, struct buffer *out)
+    NONNULL(2);
 
 #endif

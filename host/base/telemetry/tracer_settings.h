@@ -4,6 +4,7 @@
 #ifndef HOST_BASE_TELEMETRY_TRACER_SETTINGS_H
 #define HOST_BASE_TELEMETRY_TRACER_SETTINGS_H
 
+#include "base/attribute.h"
 #include "base/buffer.h"
 
 #include <curl/curl.h>
@@ -20,7 +21,7 @@ struct tracer_settings {
 /** Reads the settings. A CONFIG error names the variable, but never shows its
  * value. Call tracer_settings_free even after a failure. */
 enum status tracer_settings_read(struct tracer_settings *settings,
-                                 struct diag *diag) MUST_CHECK;
-void tracer_settings_free(struct tracer_settings *settings);
+                                 struct diag *diag) MUST_CHECK NONNULL(1, 2);
+void tracer_settings_free(struct tracer_settings *settings) NONNULL(1);
 
 #endif

@@ -46,7 +46,8 @@ static void print_json(struct cli *cli, struct text key,
     if (result->incomparable == NULL)
         state_diff_row(&result->stored, &result->expected, write_difference,
                        &list);
-    result_added(&r, "differences", NULL, buffer_text(&list));
+    if (result_member(&r, "differences", "any", false))
+        buffer_printf(&out, "[%s]", buffer_text(&list).data);
     result_end(&r);
     fprintf(cli->out, "[%s]\n", out.data);
     buffer_free(&list);
