@@ -1,5 +1,5 @@
 -- The stored digests of functions stay valid. To record digests/VERSION.txt, run this file with that release as
--- MOONTIDE, RECORD_DIGESTS=VERSION and --filter=stores.
+-- MOONTIDE, RECORD_DIGESTS=VERSION and --filter=stores. The file of 0.6.0 has only the entries that it added.
 --
 -- The projection "values" reads a declaration, a type and standard libraries. If one of them gains a member, hide that
 -- member in lua/moontide/declare_builtins.lua.
@@ -20,6 +20,11 @@ local PLACES = {
   tag = { "MOONTIDE_TAG_RULES", "tag_name", "paths", "event_type <> ''" },
 }
 
+local ADDED_IN_6 = {
+  manifest = { "MOONTIDE_STATE", "name || '.' || state_key", "value",
+    "kind = 'manifest' AND state_key IN ('key-core', 'scope')" },
+}
+
 describe("a program whose functions read the whole module", function()
   local app
 
@@ -31,9 +36,9 @@ describe("a program whose functions read the whole module", function()
   local function recorded(version) return process.read_file(FOLDER .. version .. ".txt") end
   local function line_of(text, start) return assert(text:match(start .. " [^\n]+")) end
 
-  local function stored()
+  local function stored(places)
     local lines = {}
-    for word, p in pairs(PLACES) do
+    for word, p in pairs(places or PLACES) do
       local sql = ("SELECT %s AS name, %s AS value FROM %s WHERE %s"):format(p[2], p[3], p[1], p[4])
       for _, row in ipairs(app.db:query(sql)) do
         lines[#lines + 1] = ("%s %s %s\n"):format(word, row.name, row.value)
@@ -71,11 +76,12 @@ describe("a program whose functions read the whole module", function()
   end)
   after_each(function() app:close() end)
 
-  it("stores the digests of 0.5.0", function()
-    local version = os.getenv "RECORD_DIGESTS"
-    if version then process.write_file(FOLDER .. version .. ".txt", stored()) end
-    assert.equal(recorded(version or "0.5.0"), stored())
-  end)
+  for version, places in pairs { ["0.5.0"] = PLACES, ["0.6.0"] = ADDED_IN_6 } do
+    it("stores the digests of " .. version, function()
+      if os.getenv "RECORD_DIGESTS" == version then process.write_file(FOLDER .. version .. ".txt", stored(places)) end
+      assert.equal(recorded(version), stored(places))
+    end)
+  end
 
   it("marks snapshots as 0.5.0 does", function()
     for _ = 1, 2 do app:ok("command", "cart", "C-1", "add") end

@@ -16,6 +16,7 @@ local EXAMPLES = {
   { name = "orders", versions = { 1, 3, 4 }, specs = 13 },
   { name = "delivery", versions = { 2, 3, 4 }, specs = 4 },
   { name = "courses", versions = { 3, 4 }, specs = 4 },
+  { name = "orders", versions = { 1, 3, 4, 6 }, specs = 16 },
 }
 
 describe("a released program", function()

@@ -47,6 +47,9 @@ local QUESTIONS_OF_5 = {
   "sagas show invoice O-1", "sagas show invoice O-2", "sagas show purchase O-0", "status",
 }
 
+local QUESTIONS_OF_6 = { "sagas list trip", "deadlines list", "dead-letters list", "jobs list", "status",
+  "outbox list --status cancelled", "sagas show visit V-1", "sagas show tour T-1" }
+
 local DETAIL = [[{"label":"Zoë's \\ 茶 🍵","ratio":0.25,"price":"12.5","good":true,"day":"2019-02-28",]]
   .. [["at":"23:59:01.000000002","taken":"2019-02-28T23:59:01.000001003Z","grade":"b","raw":"AP8=",]]
   .. [["ref":"00000000-0000-4000-8000-000000000001","tags":["y","x"],"boxes":[{"sizes":[3,1]},{"sizes":[]}]}]]
@@ -225,6 +228,106 @@ local function write_history_of_5(app, database)
   use(130) -- left unprocessed
 end
 
+local function write_trips_of_6(app)
+  local function run() app:moontide("run", "--until-idle") end -- exits with 75 while work waits
+  local function tell(events)
+    scenario.tell(app, "trip", events)
+    run()
+  end
+  local function order(subcommand, ...) app:ok("sagas", subcommand, "trip", ...) end
+  local function book(ids)
+    local events = {}
+    for id in ids:gmatch "%S+" do events[id] = "trip.Booked" end
+    tell(events)
+  end
+
+  scenario.configure(app, -3 * 3600, true)
+  run()
+  book "timed-out declined-late overdue"
+  order("retry", "timed-out")
+  run()
+  tell { ["declined-late"] = "pay.Done", overdue = "pay.Done pack.Done" }
+
+  scenario.configure(app, -300, true)
+  book "rejected cut bounced cancelled stopped replaced replaced-declined replaced-undo doubled confirmed \z
+    to-cancel to-retry to-confirm to-replace to-supply"
+  tell { ["declined-late"] = "pack.Refused", overdue = "trip.Cancelled trip.Booked mail.Done", cut = "pay.Refused",
+    bounced = "pay.Done pack.Done ship.Done mail.Refused", cancelled = "trip.Cancelled",
+    ["replaced-undo"] = "pay.Done pack.Refused" }
+  for _, id in ipairs { "timed-out", "cut", "to-cancel" } do order("retry", id) end
+  for _, id in ipairs { "replaced", "replaced-declined", "replaced-undo", "doubled" } do
+    order("retry", id, "--fresh", "--force")
+  end
+  order("cancel", "stopped")
+  order("confirm", "confirmed", "pay", "--payload", '{"receipt":"R-2"}')
+  run()
+  order("confirm", "stopped", "pay")
+  tell { ["replaced-declined"] = "pay.Refused@pay/command/1",
+    doubled = "pay.Done@pay/command/2 pay.Done@pay/command/1" }
+end
+
+-- Deploys the newer scripts twice, and goes back each time. The digit of a stream is the stage of its event.
+local function write_rollbacks_of_6(app)
+  local function run() app:moontide("run", "--until-idle") end
+  local function deploy(name)
+    scenario.deploy(app, name)
+    run()
+  end
+  local function happen(stage)
+    local events = {}
+    for i, name in ipairs { "order order.Placed", "order order.Refunded", "order order.Closed", "invoice Counted",
+      "cart cart.Emptied" } do
+      local aggregate, event_type = name:match "(%S+) (%S+)"
+      events[i] = { aggregate_type = aggregate, aggregate_id = aggregate .. stage, type = event_type }
+    end
+    app:append(events)
+  end
+
+  deploy "newer"
+  happen(1)
+  run()
+  deploy "handlers"
+  happen(2)
+  run()
+  app:ok("pause", "audit") -- its range ends, but gets no dead letters yet
+  deploy "newer"
+  app:ok("pause", "office") -- it must skip the events that `files` handles from here on
+  happen(3)
+  app:append { { aggregate_type = "card", aggregate_id = "K-1", type = "card.Frozen" } }
+  scenario.tell(app, "visit", { ["V-1"] = "visit.Begun" })
+  scenario.tell(app, "tour", { ["T-1"] = "tour.Begun" })
+  run()
+  deploy "handlers"
+  happen(4)
+  scenario.tell(app, "visit", { ["V-1"] = "greet.Done" })
+  scenario.tell(app, "tour", { ["T-1"] = "stay.Done" })
+  run()
+end
+
+local function write_history_of_6(app)
+  write_trips_of_6(app)
+  write_rollbacks_of_6(app)
+
+  -- Only a long-running host records its activity. The figures have expired when the questions are asked.
+  scenario.configure(app, -120, true)
+  local host = await.running(app, "run", "--workers", "1")
+  scenario.happen(app, { "bill.Due", "B-1", {} }, { "bill.Due", "rejected", {} })
+  scenario.tell(app, "bill", { ["B-1"] = ("bill.Late "):rep(20) }) -- a busiest key
+  app:ok("emit", { stdin = json.encode { id = scenario.COMMAND_ID, type = "fee.Due", payload = { n = 1 } } })
+  await.state(host, "the activity", function()
+    return app:count [[MOONTIDE_STATE WHERE kind = 'figures' AND value LIKE '%"reminders","key"%']] > 0
+  end)
+  host:signal "TERM"
+  host:wait(30)
+
+  -- Left unprocessed.
+  app:ok("sagas", "cancel", "trip", "to-cancel")
+  app:ok("sagas", "retry", "trip", "to-retry")
+  app:ok("sagas", "confirm", "trip", "to-confirm", "pay")
+  app:ok("sagas", "retry", "trip", "to-replace", "--fresh")
+  app:ok("sagas", "confirm", "trip", "to-supply", "pay", "--payload", '{"receipt":"R-3"}')
+end
+
 -- Each writes a version's history, and returns the questions about it.
 local HISTORIES = {
   function(app)
@@ -250,6 +353,15 @@ local HISTORIES = {
   function(app, database)
     write_history_of_5(app, database)
     return QUESTIONS_OF_5
+  end,
+  function(app)
+    write_history_of_6(app)
+    local questions = { unpack(QUESTIONS_OF_6) }
+    for id in app.db:value "SELECT DISTINCT saga_id FROM SAGA_STEPS WHERE failure_reason IS NOT NULL ORDER BY 1"
+      :gmatch "%S+" do
+      questions[#questions + 1] = "sagas show trip " .. id
+    end
+    return questions
   end,
 }
 

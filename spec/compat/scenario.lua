@@ -4,7 +4,7 @@ local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
 local scenario = {
-  VERSIONS = { 1, 2, 3, 4, 5 },
+  VERSIONS = { 1, 2, 3, 4, 5, 6 },
   COMMAND_ID = "00000000-0000-4000-8000-0000000000c1",
   WEBHOOK_KEY = ("abc"):rep(8),
 }
@@ -14,7 +14,7 @@ local START = 1577880000 -- 2020-01-01T12:00:00Z
 -- The folders of each version's application. Version 2 extends version 1, and later ones have only their new features.
 local FIRST = "v1/bank/handlers v1/bank/sql v1/orders/handlers v1/handlers"
 local PARTS = { FIRST, FIRST .. " v2/handlers v2/sql", "v3/courses/handlers v3/handlers v3/sql", "v4/handlers",
-  "v5/handlers" }
+  "v5/handlers", "v6/handlers" }
 
 --- The path of a file that was recorded for a version.
 function scenario.fixture(version, name)
@@ -127,6 +127,29 @@ function scenario.order(app, event_type, ...)
     events[i] = { event_type, order, { order = order, euros = tonumber(order:match "%d+") } }
   end
   scenario.happen(app, unpack(events))
+end
+
+--- Appends events of version 6. `events` has the event types of each saga id, separated by spaces. A type may end in
+--- `@STEP/KIND/ROUND`, to answer that message.
+function scenario.tell(app, saga, events)
+  local ids, list = {}, {}
+  for id in pairs(events) do ids[#ids + 1] = id end
+  table.sort(ids)
+  for _, id in ipairs(ids) do
+    for event_type, step, kind, round in events[id]:gmatch "([%a.]+)@?(%a*)/?(%a*)/?(%d*)" do
+      local sql = "SELECT %s_id FROM SAGA_STEPS WHERE saga_id = '%s' AND step_name = '%s' AND round = %s"
+      local message = step ~= "" and app.db:value(sql:format(kind, id, step, round))
+      list[#list + 1] = { aggregate_type = saga, aggregate_id = id, type = event_type,
+        payload = ('{"%s":"%s","receipt":"R-1"}'):format(saga, id),
+        metadata = message and ('{"command_id":"%s"}'):format(message) or nil }
+    end
+  end
+  app:append(list)
+end
+
+--- Replaces the scripts of version 6 that its rollback changed. `name` is "newer" or "handlers".
+function scenario.deploy(app, name)
+  app:write("handlers/desk.lua", process.read_file(scenario.fixture(6, name .. "/desk.lua")))
 end
 
 --- Runs a command line with --json. Returns the exit status and the printed documents.
