@@ -31,7 +31,7 @@
 static void an_error_needs_no_diag(void **state)
 {
     const struct text bad = TEXT_LITERAL("?");
-    struct text zip = TEXT_LITERAL("PK\x03\x04"), half = TEXT_LITERAL("a");
+    struct text zip = TEXT_LITERAL("PK\3\4"), half = TEXT_LITERAL("a");
     struct buffer out = BUFFER_EMPTY;
     enum encoding encoding;
     int64_t number;
@@ -53,7 +53,7 @@ static void an_error_needs_no_diag(void **state)
     assert_int_equal(
         encoding_convert(ENCODING_UTF16LE, &half, true, &out, NULL),
         STATUS_INVALID);
-    buffer_append_text(&out, zip);
+    buffer_append_string(&out, "PK\3\4");
     assert_int_equal(encoding_normalize(&out, "a", NULL), STATUS_INVALID);
     buffer_free(&out);
 }
