@@ -8,12 +8,7 @@ import re
 import shlex
 import shutil
 import subprocess
-import sys
 from collections.abc import Callable, Iterator
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "test.d"))
-from job import Tier  # noqa: E402
-from specs import tier_of  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 MUTANTS = ROOT / "spec/proof/mutants"
@@ -87,19 +82,15 @@ class Mutant:
         self.changed, count = re.subn(old, lambda _: self.field("+ "), self.original)
         if count != 1:
             raise Failure(f"the patch matches {count} places in {self.file}")
-        self.check_tier()
+        self.check_files()
 
     def field(self, prefix: str) -> str:
         return "\n".join(line[len(prefix):] for line in self.lines if line.startswith(prefix))
 
-    def check_tier(self) -> None:
-        test, database = self.field("test: "), self.field("database: ")
-        for file in re.findall(r"spec/\S+_spec\.lua", test):
-            suffix = database.replace("sqlite", "release")
-            in_ci = "/jdbc_" in file or tier_of("specs", suffix, file) <= Tier.WIDE
-            if not in_ci or "--exclude-tags=slow" not in test:
-                raise Failure(f"its test must be part of .ci/run; remove #full-{database} from"
-                              f" {file}, and give --exclude-tags=slow")
+    def check_files(self) -> None:
+        for file in re.findall(r"spec/\S+_spec\.lua", self.field("test: ")):
+            if not (ROOT / file).is_file():
+                raise Failure(f"its test {file} does not exist")
 
     def test(self) -> subprocess.CompletedProcess[str]:
         must("the build fails", run("cmake", "--build", str(PROGRAMS), "--target", "moontide",

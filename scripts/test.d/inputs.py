@@ -17,15 +17,15 @@ AREAS = {
     r"spec/proof/model/.*": r"scripts/model|\A(model|jdbc)",
     r"spec/proof/simulator/.*": r"scripts/simulate|\Asimulate",
     r"scripts/(faults|bench)\.d/.*": r"scripts/(faults|bench)|\A(faults|bench|jdbc-bench)",
-    r"scripts/compare\.d/.*": r"scripts/compare",
+    r"scripts/compare\.d/.*": r"scripts/compare|\Acompare",
     r"scripts/(check|compilers|image|platforms)(\.d/.*)?":
         r"scripts/(check|compilers|image|platforms)",
     r"\.ci/run": r"\.ci/run",
     r"spec/fuzz/.*": r"\Afuzz",
     r"spec/scripts/.*\.py": r"\Ascripts",
 }
-WHOLE_TREE = ("check", "check-self", "compare", "compilers", "every-file", "image",
-              "mutants-apply", "package", "platforms", "scripts")
+WHOLE_TREE = ("check", "check-paths", "check-self", "compare", "compilers", "every-file", "image",
+              "mutants-apply", "package", "package-check", "platforms", "scripts")
 
 
 def area_of(file: str) -> str:

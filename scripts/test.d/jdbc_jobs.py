@@ -7,6 +7,7 @@ import shlex
 from collections.abc import Callable, Iterator
 from functools import partial
 
+import commit
 import specs
 from job import Job, Tier, listed
 from lane import LONG_LIMIT, ROOT, Log
@@ -100,24 +101,28 @@ def bench(engine: str, log: Log) -> Outcome:
 
 
 def campaign(engine: str, log: Log) -> Outcome:
-    return count_summary(*log.run(["scripts/faults", "--case", "jdbc", "--only", engine]))
+    return count_summary(*log.run(["scripts/faults", "--case", "jdbc", "--only", engine,
+                                   "--seed", commit.seed()]))
 
 
 def jobs() -> Iterator[Job]:
+    rare = partial(Job, tier=Tier.EXHAUSTIVE)
     own: list[Step] = [partial(spec_file, file, ["--exclude-tags=slow"]) for file in OWN_SPECS]
     short: list[Step] = [examples, partial(model, SHORT_MODEL), *own]
     long: list[Step] = [partial(spec_file, OWN_SPECS[1], ["--tags=slow"]), partial(model, [])]
     yield Job("jdbc-refused", "h2", partial(on_server, [refusal], "h2", "h2-refused"))
     for engine in ENGINES:
         yield Job("jdbc", engine, partial(on_server, short, engine, ""), files=OWN_SPECS,
-                  tier=Tier.WIDE if engine == "h2" else Tier.FULL)
-        yield Job("jdbc-newest", engine, partial(on_server, short, engine, engine), files=OWN_SPECS)
+                  tier=Tier.ROTATION if engine == "h2" else Tier.FULL)
+        yield rare("jdbc-newest", engine, partial(on_server, short, engine, engine),
+                   files=OWN_SPECS)
         yield Job("jdbc-demo", engine, partial(on_server, [demo], engine, ""), alone=True,
-                  tier=Tier.WIDE)
-        yield Job("jdbc-long", engine, partial(on_server, long, engine, ""), files=OWN_SPECS)
-        yield Job("jdbc-bench", engine, partial(bench, engine))
-        yield Job("faults", f"jdbc {engine}", partial(campaign, engine))
+                  tier=Tier.ROTATION)
+        yield rare("jdbc-long", engine, partial(on_server, long, engine, ""), files=OWN_SPECS)
+        yield rare("jdbc-bench", engine, partial(bench, engine))
+        yield Job("faults", f"jdbc {engine}", partial(campaign, engine),
+                  tier=Tier.FULL if engine == "h2" else Tier.EXHAUSTIVE)
         for folder in FOLDERS:
-            yield Job(f"jdbc-specs-{engine}", folder,
-                      partial(on_server, [partial(spec_folder, f"spec/{folder}/")], engine, ""),
-                      files=(f"spec/{folder}/**/*_spec.lua",))
+            yield rare(f"jdbc-specs-{engine}", folder,
+                       partial(on_server, [partial(spec_folder, f"spec/{folder}/")], engine, ""),
+                       files=(f"spec/{folder}/**/*_spec.lua",))

@@ -13,14 +13,20 @@ from outcome import Outcome
 
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
 # CONTRIBUTING.md explains them.
-TAGS = {"#wide", "#asan", "#full-postgres", "#full-mysql", "#cheap-sqlite", "#cheap-postgres",
-        "#cheap-mysql"}
+TAGS = {"#wide", "#asan", "#central"}
 
 
 class Tier(enum.IntEnum):
     QUICK = 1  # scripts/test
-    WIDE = 2  # scripts/test --wide
-    FULL = 3  # only scripts/test --full
+    ALWAYS = 2  # scripts/test --wide
+    ROTATION = 3  # scripts/test --wide, as far as its time allows
+    FULL = 4  # scripts/test --full
+    EXHAUSTIVE = 5  # scripts/test --exhaustive
+
+    @property
+    def tools(self) -> str:
+        """The group of scripts/setup that its jobs need by default."""
+        return "quick" if self == Tier.QUICK else "wide" if self <= Tier.ROTATION else "full"
 
 
 @functools.cache

@@ -11,6 +11,8 @@ import signal
 import struct
 import subprocess
 import tempfile
+import threading
+import time
 import zlib
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -55,6 +57,16 @@ class Lane:
             raise RuntimeError(f"scripts/servers {' '.join(words)} failed:\n{done.stderr}")
         return done.stdout
 
+    def server_seconds(self) -> dict[str, float]:
+        """The CPU time of each database server, with that of its ended sessions, by pid."""
+        state = ROOT / "build" / self.env["MOONTIDE_SERVERS"] / self.env["SERVER_SET"] / "state"
+        seconds = {}
+        with contextlib.suppress(OSError):
+            for pid in re.findall(r"^\w+_pid=(\d+)$", state.read_text(), re.M):
+                fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+                seconds[pid] = sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
+        return seconds
+
     def cancel(self) -> None:
         self.cancelled = True
         if self.running is not None:
@@ -69,6 +81,7 @@ class Log:
         self.path = LOGS / (re.sub(r"[^\w.]+", "-", name) + ".log")
         self.path.write_bytes(b"")
         self.env: dict[str, str] = {}
+        self.cpu = 0.0  # seconds of its commands, and of the processes that they waited for
 
     def fix_clock(self, preset: str) -> None:
         """Gives the job's commands a clock and random numbers of their own."""
@@ -104,14 +117,18 @@ class Log:
         words = [str(word) for word in command]
         with open(self.path, "ab", buffering=0) as log, open(stdin, "rb") as given:
             log.write(f"$ {shlex.join(words)}\n".encode())
-            start = log.tell()
+            start, began = log.tell(), time.monotonic()
             with subprocess.Popen(words, cwd=cwd, stdin=given, stdout=log, stderr=log,
                                   env={**self.lane.env, **self.env, **(env or {})},
                                   start_new_session=True) as process:
                 self.lane.running = process.pid
-                try:
-                    process.wait(limit)
-                except subprocess.TimeoutExpired:
+                timer = threading.Timer(limit, kill_session, [process.pid])
+                timer.start()
+                _, status, usage = os.wait4(process.pid, 0)
+                process.returncode = os.waitstatus_to_exitcode(status)
+                self.cpu += usage.ru_utime + usage.ru_stime
+                timer.cancel()
+                if time.monotonic() - began >= limit:
                     log.write(f"killed after {limit} s\n".encode())
                 kill_session(process.pid)
                 self.lane.running = None

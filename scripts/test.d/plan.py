@@ -1,4 +1,4 @@
-"""Lists the jobs of scripts/test. A job without a tier runs only under --full."""
+"""Lists the jobs of scripts/test. A job without a tier first runs under --full."""
 
 import os
 import re
@@ -6,6 +6,7 @@ import shutil
 from collections.abc import Callable, Iterator
 from functools import partial
 
+import commit
 import jdbc_jobs
 import specs
 import steps
@@ -16,7 +17,8 @@ from outcome import Outcome, count_cmocka, count_summary, count_tap
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes", "decisions", "forget")
-WIDE_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite")
+CI_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite")
+SHORT_MODEL = ("--application", "0")
 MYSQL_SPECS = ("spec/driver/db/mysql_spec.lua", "spec/driver/db/guard_spec.lua")
 # The specs, by file, that run the other statements and rules that differ on MySQL 8.
 MYSQL_OVERRIDES = {
@@ -32,7 +34,8 @@ MYSQL_OVERRIDES = {
 }
 FUZZ_SECONDS = 10  # per target
 
-quick, wide = partial(Job, tier=Tier.QUICK), partial(Job, tier=Tier.WIDE)
+quick, always = partial(Job, tier=Tier.QUICK), partial(Job, tier=Tier.ALWAYS)
+wide, rare = partial(Job, tier=Tier.ROTATION), partial(Job, tier=Tier.EXHAUSTIVE)
 
 
 def build(preset: str, targets: list[str], log: Log) -> Outcome:
@@ -55,6 +58,11 @@ def model(dialect: str, preset: str, log: Log) -> Outcome:
     words = ["--database", dialect, "--program", ROOT / "build" / preset / "moontide"]
     urls = {} if dialect == "sqlite" else log.servers()
     return count_summary(*log.run(["scripts/model", *words], env=urls, limit=LONG_LIMIT))
+
+
+def short_model(log: Log) -> Outcome:
+    return count_summary(*log.run(["scripts/model", "--program", "build/asan/moontide",
+                                   "--seed", commit.seed(), *SHORT_MODEL]))
 
 
 def console(file: str, dialect: str, log: Log) -> Outcome:
@@ -94,12 +102,8 @@ def script(command: str, log: Log) -> Outcome:
     return count_summary(*log.run(command.split()))
 
 
-def check(full: bool, log: Log) -> Outcome:
-    return count_summary(*log.run(["scripts/check", *["--quick"] * (not full)], limit=LONG_LIMIT))
-
-
-def package(full: bool, log: Log) -> Outcome:
-    return script("scripts/package --check", log) if full else log.succeeds("scripts/package")
+def check(words: str, log: Log) -> Outcome:
+    return count_summary(*log.run(["scripts/check", *words.split()], limit=LONG_LIMIT))
 
 
 def mutant(name: str, log: Log) -> Outcome:
@@ -111,8 +115,8 @@ def mutant_jobs() -> Iterator[Job]:
         test = " ".join(re.findall(r"^test: (.*)", path.read_text(), re.M))
         files = (str(path.relative_to(ROOT)), *re.findall(r"spec/\S+\.lua", test),
                  *(f"spec/unit/*/{name}.c" for name in re.findall(r"^\w+_test\b", test)))
-        yield Job("mutants", path.stem, partial(mutant, path.stem), files=files, last=True,
-                  alone="scripts/faults" in test or any(file in specs.TIMED for file in files))
+        yield rare("mutants", path.stem, partial(mutant, path.stem), files=files, last=True,
+                   alone="scripts/faults" in test or any(file in specs.TIMED for file in files))
 
 
 def platform(name: str, log: Log) -> Outcome:
@@ -128,7 +132,7 @@ def image(log: Log) -> Outcome:
 
 
 def campaign(words: str, log: Log) -> Outcome:
-    outcome = script(f"scripts/faults {words}", log)
+    outcome = script(f"scripts/faults {words} --seed {commit.seed()}", log)
     work = ROOT / "build/faults" / log.lane.env["MOONTIDE_SERVERS"]
     if outcome.failed and work.is_dir():  # the lane's next campaign would delete the hosts' logs
         kept = log.path.with_suffix("")
@@ -148,6 +152,22 @@ def faults(case: str, dialect: str, log: Log) -> Outcome:
     if dialect != "sqlite":
         log.servers()
     return campaign(f"--short --case {case} --only {dialect}", log)
+
+
+def fault_jobs() -> Iterator[Job]:
+    """A release needs each case on PostgreSQL. SQLite and MariaDB take turns as its second."""
+    for number, case in enumerate((*FAULT_CASES, "sources")):
+        for dialect in DIALECTS:
+            name, needed = f"{case} {dialect}", ("postgres", ("sqlite", "mysql")[number % 2])
+            yield Job("faults", name, partial(faults, case, dialect),
+                      tier=Tier.ROTATION if name in CI_FAULTS
+                      else Tier.FULL if dialect in needed else Tier.EXHAUSTIVE)
+    for dialect, job in (("postgres", partial(Job)), ("mysql", rare)):
+        yield Job("faults", f"failover {dialect}",
+                  partial(campaign, f"--case failover --only {dialect}"))
+        yield job("faults", f"managed {dialect}", partial(managed, dialect), alone=True)
+    yield wide("faults", "galera mysql", partial(campaign, "--case galera --only mysql"),
+               alone=True)
 
 
 def fuzz(name: str, log: Log) -> Outcome:
@@ -184,40 +204,33 @@ def examples_on_servers(log: Log) -> Outcome:
 
 
 def conda_server_jobs() -> Iterator[Job]:
-    mysql8, newest = partial(Job, server_set="mysql"), partial(Job, server_set="newest")
+    mysql8, newest = partial(Job, server_set="mysql"), partial(rare, server_set="newest")
     files, c_tests = (*MYSQL_SPECS, *MYSQL_OVERRIDES), ("spec/unit/*/*_test.c",)
-    yield mysql8("driver-mysql8", "", mysql_driver, any_build=True, tier=Tier.WIDE, files=files)
+    yield mysql8("driver-mysql8", "", mysql_driver, any_build=True, tier=Tier.ROTATION,
+                 files=files)
     yield newest("driver-mysql9", "", mysql_driver, any_build=True, files=files)
     yield mysql8("examples-mysql8", "", examples_on_servers)
     yield newest("examples-newest", "", examples_on_servers)
     yield mysql8("connections-mysql8", "", lambda log: steps.other_servers(log, None))
     for case in FAULT_CASES:
-        yield mysql8("faults-mysql8", case, partial(faults, case, "mysql"))
+        yield mysql8("faults-mysql8", case, partial(faults, case, "mysql"), tier=Tier.EXHAUSTIVE)
     yield mysql8("ctest-mysql8", "", partial(mysql_c_tests, "*"), "asan", targets=("all",),
-                 files=c_tests)
+                 files=c_tests, tier=Tier.EXHAUSTIVE)
     yield newest("ctest-mysql9", "", partial(mysql_c_tests, "mysql*"), "asan", targets=("all",),
                  files=c_tests)
 
 
-def jobs(full: bool) -> Iterator[Job]:
+def jobs() -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
-    yield wide("check", "", partial(check, full), alone=True, tools=("lint",))
-    yield wide("compare", "", partial(script, "scripts/compare"), alone=True)
+    yield always("check", "", partial(check, "--quick"), alone=True, tools=("lint",))
+    yield Job("check-paths", "", partial(check, "--only tidy"), alone=True)
+    for part, job in (("results", always), ("verdicts", wide), ("costs", wide)):
+        yield job("compare", part, partial(script, f"scripts/compare {part}"), alone=True)
     yield Job("check-self", "", partial(script, "scripts/check --self-test"))
     yield from mutant_jobs()
     yield quick("mutants-apply", "", partial(script, "scripts/mutants --check"))
-    for case in FAULT_CASES:
-        for dialect in DIALECTS:
-            yield Job("faults", f"{case} {dialect}", partial(faults, case, dialect),
-                      tier=Tier.WIDE if f"{case} {dialect}" in WIDE_FAULTS else Tier.FULL)
-    for dialect in ("postgres", "mysql"):
-        yield Job("faults", f"failover {dialect}",
-                  partial(campaign, f"--case failover --only {dialect}"))
-        yield Job("faults", f"managed {dialect}", partial(managed, dialect), alone=True)
-    yield wide("faults", "galera mysql", partial(campaign, "--case galera --only mysql"),
-               alone=True)
+    yield from fault_jobs()
     for dialect in DIALECTS:
-        yield Job("faults", f"sources {dialect}", partial(faults, "sources", dialect))
         yield Job("model", dialect, partial(model, dialect), any_build=True,
                   tier=Tier.QUICK if dialect == "sqlite" else Tier.FULL)
     yield wide("model-sources", "", partial(script, "scripts/model --features sources"))
@@ -227,13 +240,15 @@ def jobs(full: bool) -> Iterator[Job]:
     yield Job("simulate-asan", "", partial(script, "scripts/simulate --program "
                                            "build/asan/simulator"), "asan", targets=("simulator",))
     yield Job("model-asan", "sqlite", partial(model, "sqlite", "asan"), "asan")
+    yield always("model-short", "asan", short_model, "asan")
     yield wide("every-file", "", specs.every_file_runs)
-    yield wide("package", "", partial(package, full), alone=not full)
+    yield wide("package", "", partial(succeeds, "scripts/package"), alone=True)
+    yield Job("package-check", "", partial(script, "scripts/package --check"))
     for name in ("debian13", "arm64"):
-        yield Job("platforms", name, partial(platform, name), alone=True, tools=("roots",))
+        yield rare("platforms", name, partial(platform, name), alone=True, tools=("roots",))
     yield Job("image", "", image, alone=True, tools=("image",))
     if not WITHOUT_CONDA:
-        yield Job("compilers", "", compilers, alone=True)
+        yield rare("compilers", "", compilers, alone=True)
     yield from conda_server_jobs()
     yield from jdbc_jobs.jobs()
     yield Job("pooler", "", steps.pooler, files=steps.POOLED_SPECS)
@@ -256,14 +271,15 @@ def jobs(full: bool) -> Iterator[Job]:
     yield wide("tour", "", steps.tour)
     yield wide("demo", "orders", partial(script, "scripts/demo orders 80"))
     yield Job("demo", "adopt", partial(script, "scripts/demo adopt 200"))
-    yield from specs.candidates(reuse=not full)
+    yield from specs.candidates()
     for preset in ("asan", "release", "valgrind"):
         for path in sorted(ROOT.glob("spec/unit/*/*_test.c")):
             first = preset == "release" and "#wide" not in tags_of(str(path))
             yield Job(f"ctest-{preset}", path.stem, partial(c_test, path.stem), preset,
                       targets=(path.stem,), any_build=True, fixed_clock=first,
                       files=(str(path.relative_to(ROOT)),),
-                      tier=Tier.QUICK if first else Tier.WIDE if preset == "asan" else Tier.FULL)
+                      tier=Tier.QUICK if first
+                      else Tier.ROTATION if preset == "asan" else Tier.FULL)
     for path in sorted(ROOT.glob("spec/fuzz/*_fuzz.c")):
         yield Job("fuzz", path.stem, partial(fuzz, path.stem), "fuzz", targets=(path.stem,))
     for path in sorted(ROOT.glob("examples/*/spec")):

@@ -1,5 +1,5 @@
 -- The rows of a host of 0.5.0 stand in for that host. spec/compat/saga_orders.lua runs the real program.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local dialect = require "spec.support.dialect"
 local order_saga = require "spec.support.order_saga"
 

@@ -1,5 +1,5 @@
 -- Batches: at most the configured size, and smaller when messages are slow.
--- Tags: #full-postgres #full-mysql
+-- Tags: #central
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

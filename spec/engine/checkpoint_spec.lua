@@ -1,5 +1,5 @@
 -- Checkpoints: applied messages stay applied, and none is skipped.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

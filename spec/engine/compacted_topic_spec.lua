@@ -1,5 +1,5 @@
 -- Consumers of a topic that is compacted while they lag: they still receive each key's latest message.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

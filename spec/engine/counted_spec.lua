@@ -1,6 +1,5 @@
 -- Messages whose attempt was recorded before the checkpoint reached them, because a worker died. Their rows are
 -- beyond the checkpoint.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

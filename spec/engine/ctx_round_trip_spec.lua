@@ -1,5 +1,4 @@
 -- The round trips of each ctx call as the driver counts them, and the connections that a proxy sees.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local proxy = require "spec.support.proxy"

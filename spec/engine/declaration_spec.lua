@@ -1,6 +1,5 @@
 -- The effect of a changed declaration on its consumer, and of a restart without a change. Every start is a separate
 -- process.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -1,6 +1,5 @@
 -- A handler may raise any text or value. It is recorded as text that every database, JSON and terminal accepts, and
 -- the host continues.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

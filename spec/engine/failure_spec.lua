@@ -1,5 +1,5 @@
 -- Messages that cannot be applied: their records, and the work that continues.
--- Tags: #asan #full-mysql
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,6 +1,6 @@
 -- Listeners of log topics: consumers that cause effects, once per message, in
 -- the transaction that records that the message is done.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

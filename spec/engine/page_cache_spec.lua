@@ -1,5 +1,4 @@
 -- The consumers of a worker share the pages that they read.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local proxy = require "spec.support.proxy"

@@ -1,6 +1,5 @@
 -- Pipelined commits. After a batch without obstacles, the next one is sent without reading the checkpoints, and its
 -- commit is not awaited. Concurrent changes must still be detected.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

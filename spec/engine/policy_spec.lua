@@ -1,5 +1,5 @@
 -- The handling of a failed message: attempts and their times, the values of on_error, and waiting messages.
--- Tags: #full-postgres #full-mysql #asan
+-- Tags: #asan #central
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,6 +1,5 @@
 -- `moontide run` as a process: its output and state when messages fail, when it is stopped, when the database is
 -- locked, and when two run by mistake.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,5 @@
 -- ctx:publish: messages for declared publishers, staged in the outbox in the handler's transaction.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

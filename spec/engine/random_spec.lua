@@ -3,7 +3,7 @@
 --
 -- The seed is printed; MOONTIDE_SPEC_SEED repeats a run, MOONTIDE_SPEC_ROUNDS
 -- makes it longer.
--- Tags: #full-postgres #full-mysql #asan
+-- Tags: #asan
 local bit = require "bit"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,6 +1,6 @@
 -- A chain of projections that read each other's read models, with random operator actions, failures and compaction.
 -- Each must end equal to its source, and each key's newest message must match.
--- Tags: #full-postgres #full-mysql #asan
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

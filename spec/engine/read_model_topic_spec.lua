@@ -1,5 +1,5 @@
 -- Read model topics: the messages that a projection appends, and the consumers that read them.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,6 +1,6 @@
 -- Recovery by whole pages after a host has died: the message that killed it is found among many, and no other message
 -- loses an attempt.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

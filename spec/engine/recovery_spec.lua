@@ -1,6 +1,6 @@
 -- A message that kills whole hosts: no process is left to record the attempt, so the next owner records it in
 -- advance.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide #central
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,6 +1,5 @@
 -- An operator retries a message although later messages of its key have failed too. It runs before them, whatever
 -- they wait for, and they keep blocking the messages after them.
--- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,5 @@
 -- Many messages that failed together are not all retried at the same moment, and are not logged individually.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,5 +1,4 @@
 -- `moontide seek`: counts, refusals, and what happens to undelivered messages.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

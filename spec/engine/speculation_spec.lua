@@ -1,5 +1,4 @@
 -- Listeners and sagas run only after their checkpoints are locked and verified.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

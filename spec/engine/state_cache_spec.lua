@@ -1,5 +1,4 @@
 -- A busy keyed projection predicts its rows from its own earlier writes.
--- Tags: #cheap-sqlite #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,5 +1,5 @@
 -- The data that reaches handlers and tables in a batch, with any values, concurrent writers and errors.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,5 +1,4 @@
 -- Aggregates: invalid decisions of commands, their error messages, and concurrent commands.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

@@ -1,5 +1,4 @@
 -- Aggregates: commands that decide on events, snapshots, repeated commands.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

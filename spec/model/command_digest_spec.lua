@@ -1,5 +1,4 @@
 -- Under `strict`, a command id belongs to its arguments.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

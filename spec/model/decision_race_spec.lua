@@ -1,5 +1,4 @@
 -- Decisions against writers in other sessions, and on the command line and over HTTP.
--- Tags: #cheap-sqlite
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

@@ -1,5 +1,5 @@
 -- Decisions: commands that read events by their tags.
--- Tags: #wide #cheap-sqlite #full-mysql #full-postgres
+-- Tags: #wide
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

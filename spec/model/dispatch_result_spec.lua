@@ -1,5 +1,4 @@
 -- The events that ctx:dispatch returns are the stored ones, although their append may still be waiting.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local json = require("moontide").json
 local kit = require "spec.support.kit"

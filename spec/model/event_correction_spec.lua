@@ -1,5 +1,5 @@
 -- `corrections` of an event type: every reader sees the corrected event, and no other event changes.
--- Tags: #wide #asan #full-mysql #full-postgres
+-- Tags: #wide #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

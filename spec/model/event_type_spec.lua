@@ -1,6 +1,6 @@
 -- Event types: what handlers see of events that were stored with an older or a
 -- newer revision, and what is refused at append.
--- Tags: #full-postgres #full-mysql #asan
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,4 @@
 -- Declared fields: how each type is stored, and which values it refuses.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

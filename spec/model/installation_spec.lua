@@ -1,5 +1,4 @@
 -- The setting `installation` keeps the idempotency keys of tenants apart.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

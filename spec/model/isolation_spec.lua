@@ -1,6 +1,5 @@
 -- Handler calls are isolated from each other, and a projection gives the same
 -- result whenever and however it runs.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,5 @@
 -- Key functions: which read models a message is for.
--- Tags: #full-postgres #full-mysql #asan
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

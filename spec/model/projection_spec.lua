@@ -1,5 +1,5 @@
 -- Keyed projections: how handlers change states, and what is stored.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan #central
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

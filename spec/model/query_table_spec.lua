@@ -1,5 +1,4 @@
 -- Query tables are created from the declaration, and checked if they exist.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

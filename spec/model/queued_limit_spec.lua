@@ -1,5 +1,5 @@
 -- One handler call may queue limits.memory or twice limits.payload, whichever is larger.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

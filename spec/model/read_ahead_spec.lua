@@ -1,5 +1,4 @@
 -- Reading ahead and appending late must give the results of one event at a time.
--- Tags: #full-mysql
 local dialect = require "spec.support.dialect"
 local json = require("moontide").json
 local kit = require "spec.support.kit"

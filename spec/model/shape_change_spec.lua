@@ -1,5 +1,4 @@
 -- A declaration that no longer matches the stored table is detected at startup.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,4 @@
 -- A snapshot never changes a command's result, whatever code stored it.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

@@ -1,4 +1,3 @@
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"

@@ -1,5 +1,5 @@
 -- SQL projections: what handlers do to tables of their own through ctx.
--- Tags: #asan #full-postgres #full-mysql
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

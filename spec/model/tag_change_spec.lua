@@ -1,5 +1,4 @@
 -- No change of the scripts or of `strict` lets a decision accept a value twice.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local tagged = require "spec.support.tagged"

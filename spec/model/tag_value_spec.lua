@@ -1,5 +1,4 @@
 -- Tags that are compared by value, and the switch from exact text.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,4 @@
 -- A history that never holds a duplicate gives the same rows live, rebuilt and with several workers.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"

@@ -1,5 +1,4 @@
 -- ctx:upsert gives the rows and the failures of one statement per call, for every column type and constraint.
--- Tags: #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

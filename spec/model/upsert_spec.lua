@@ -1,5 +1,5 @@
 -- ctx:upsert: a batch merges upserts where it can, without changing the result.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

@@ -1,6 +1,5 @@
 -- testing.walk_failures: a correct saga passes every scenario, and each kind of
 -- faulty saga fails in a scenario that the message names.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ffi = require "ffi"

@@ -1,5 +1,5 @@
 -- A host that is killed during a long catch-up: no checkpoint may ever pass an unprocessed message.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"

@@ -1,5 +1,4 @@
 -- Hosts with a wrong clock: due times, retries and expiry follow the database's clock, which all hosts share.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

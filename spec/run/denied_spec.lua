@@ -1,5 +1,4 @@
 -- A missing privilege is not the fault of a message, so it never causes a message to be lost.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local webhook = require "spec.support.webhook_sink"

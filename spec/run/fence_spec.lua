@@ -1,6 +1,5 @@
 -- Leases whose holder is slow, is paused, has a slow connection or is stopped. A slow holder keeps its lease, a
 -- paused one cannot write afterwards, and nothing is applied under a lost lease.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

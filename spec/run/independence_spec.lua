@@ -1,5 +1,4 @@
 -- The locks and uncommitted rows of one consumer affect neither other consumers nor the start of a host.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

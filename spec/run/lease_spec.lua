@@ -1,5 +1,5 @@
 -- Two hosts on one database: how they share the work, and what happens when one is killed.
--- Tags: #wide #asan #full-mysql #full-postgres
+-- Tags: #wide #asan
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,6 +1,5 @@
 -- A message or deadline whose statement always drops the connection, like a query that crashes the server. It must
 -- not block the others.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

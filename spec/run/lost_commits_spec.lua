@@ -1,6 +1,5 @@
 -- A failover to a lagging replica: the database goes back to an earlier copy while the host keeps its memory, and new
 -- messages reuse the lost positions.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

@@ -1,5 +1,5 @@
 -- While messages keep arriving, a consumer that commits alone writes only the checkpoints of their partitions.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

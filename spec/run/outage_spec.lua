@@ -1,5 +1,5 @@
 -- A host whose database is unavailable logs a few lines, uses almost no CPU, and resumes by itself.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

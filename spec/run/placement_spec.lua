@@ -1,6 +1,5 @@
 -- Only leases decide which host moves the mark and which applies messages. Whichever hosts die, in any order, nothing
 -- may depend on a dead host's memory. Also tests hosts that start together on an empty database.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

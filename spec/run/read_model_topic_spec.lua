@@ -1,5 +1,5 @@
 -- Read model topics between processes: hosts that share the work, are killed, or wait.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

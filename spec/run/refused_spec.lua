@@ -1,6 +1,6 @@
 -- A host whose database server is up but refuses it: the database is dropped, privileges are revoked, or the disk is
 -- full. The host logs a few lines, uses almost no CPU, loses no message, and resumes by itself.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"

@@ -1,6 +1,5 @@
 -- The database server crashes under two hosts and restarts. Ownership is stored in rows, not sessions, so every
 -- partition keeps exactly one owner.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local cluster = require "spec.support.cluster"

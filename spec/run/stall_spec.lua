@@ -1,5 +1,5 @@
 -- A consumer that is stalled on a host with an older declaration moves to another host. Other consumers stay shared.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

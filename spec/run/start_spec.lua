@@ -1,5 +1,5 @@
 -- Starting and stopping a host while another program holds its locks, or while its database goes away and returns.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,5 @@
 -- A database per tenant, and one report over all of them.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local cluster = require "spec.support.cluster"

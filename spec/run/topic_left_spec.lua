@@ -1,6 +1,6 @@
 -- The leftover messages of a read model topic that was switched off. The host that switches it on again deletes them
 -- first, alongside its other work, and may be stopped or killed meanwhile.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -1,5 +1,5 @@
 -- An idle host is notified of new work, and finds it by polling if there was no notification.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

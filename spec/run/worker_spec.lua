@@ -1,6 +1,6 @@
 -- Worker processes and their supervisor. Whichever is killed or stopped, each event is applied once, the other
 -- workers continue, and no process is left behind.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,6 +1,5 @@
 -- The order of `pairs` differs between processes, but must not affect stored
 -- data: a table encodes to the same bytes in every process.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

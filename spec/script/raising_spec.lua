@@ -1,6 +1,6 @@
 -- An error raised anywhere inside a host function leaks nothing: no memory,
 -- open result, savepoint or lock.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

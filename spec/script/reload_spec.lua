@@ -1,7 +1,7 @@
 -- What a reload accepts and refuses, tested in the spec's process.
 -- host:reload() does between two batches what a running host does when a file
 -- is saved. spec/front/cli/reload_spec.lua tests how a save triggers it.
--- Tags: #full-postgres #full-mysql #asan
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,6 +1,6 @@
 -- The results of script functions: a value that would be silently dropped is an
 -- error that says what and where.
--- Tags: #full-postgres #full-mysql #asan
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

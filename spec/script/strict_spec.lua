@@ -1,5 +1,4 @@
 -- The setting `strict`: the values that handlers receive, the notes of `check`, and switching it.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

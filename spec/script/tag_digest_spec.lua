@@ -1,5 +1,4 @@
 -- Tags follow every edit of the code and data that an upcast function reads.
--- Tags: #cheap-sqlite
 local application = require "spec.support.application"
 local process = require "spec.support.process"
 local tagged = require "spec.support.tagged"

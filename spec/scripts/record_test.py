@@ -86,7 +86,7 @@ class Resuming(unittest.TestCase):
 class Inputs(unittest.TestCase):
     def test_each_test_file_is_an_input_of_a_job_and_each_pattern_finds_a_file(self):
         used = set()
-        for pattern in {pattern for job in plan.jobs(full=True) for pattern in job.files}:
+        for pattern in {pattern for job in plan.jobs() for pattern in job.files}:
             found = set(plan.ROOT.glob(pattern))
             self.assertTrue(found, pattern)
             used |= found

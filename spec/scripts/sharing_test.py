@@ -1,8 +1,7 @@
 """How parallel jobs share the cores and the loopback ports."""
 
-import concurrent.futures
+import contextlib
 import pathlib
-import queue
 import socket
 import sys
 import unittest
@@ -10,27 +9,27 @@ from unittest import mock
 
 SCRIPTS = pathlib.Path(__file__).resolve().parents[2] / "scripts"
 sys.path[:0] = [str(SCRIPTS / "test.d"), str(SCRIPTS / "lib")]
-import main  # noqa: E402
+import order  # noqa: E402
+import plan  # noqa: E402
 import ports  # noqa: E402
 from job import Job  # noqa: E402
 from proxy import Proxy  # noqa: E402
+from schedule import Schedule  # noqa: E402
 
 
-def rounds(steps, lanes, cores, until=100):
-    """The steps that run together, if all jobs take equally long."""
-    free, started = queue.SimpleQueue(), []
-    for lane in range(lanes):
-        free.put(lane)
+def rounds(steps, lanes, cores, until=lambda _: 100):
+    """The steps that run together, if the jobs that run at one time end together."""
+    started = []
 
     def finish(running, **_):
         started.append([job.step for job in running.values()])
         return list(running), []
 
+    schedule = Schedule([mock.Mock() for _ in range(lanes)])
     with mock.patch("os.sched_getaffinity", return_value=range(cores)), \
-            mock.patch("concurrent.futures.wait", finish), mock.patch("main.run_job"), \
-            mock.patch("time.monotonic", lambda: len(started)), \
-            concurrent.futures.ThreadPoolExecutor() as pool:
-        main.run_together(pool, free, [Job(step, "", None) for step in steps], until)
+            mock.patch("concurrent.futures.wait", finish), mock.patch.object(schedule, "run_job"), \
+            mock.patch("time.monotonic", lambda: len(started)), contextlib.closing(schedule):
+        schedule.run([Job(step, "", None, alone=step.isupper()) for step in steps], until)
     return started
 
 
@@ -43,16 +42,18 @@ class Lanes(unittest.TestCase):
         self.assertEqual([["faults"], ["specs"]], rounds(["faults", "specs"], lanes=1, cores=8))
 
     def test_no_job_starts_after_the_time_limit(self):
-        self.assertEqual([["a", "b"], ["c", "d"]], rounds("abcdef", lanes=2, cores=2, until=2))
+        self.assertEqual([["a", "b"], ["c", "d"]],
+                         rounds("abcdef", lanes=2, cores=2, until=lambda _: 2))
+
+    def test_a_job_that_runs_alone_keeps_its_turn(self):
+        self.assertEqual([["a"], ["B"], ["c", "d"]], rounds("aBcd", lanes=2, cores=2))
 
     def test_the_planted_bugs_run_last_and_their_campaigns_alone(self):
-        bugs = list(main.plan.mutant_jobs())
-        expected = [[bug.name for bug in bugs if not bug.alone],
-                    *([bug.name] for bug in bugs if bug.alone)]
-        groups = main.in_order(list(main.plan.jobs(full=True)))
-        self.assertGreater(len(expected), 1)
-        self.assertEqual(expected,
-                         [[job.name for job in group] for group in groups[-len(expected):]])
+        bugs = list(plan.mutant_jobs())
+        alone = [bug.name for bug in bugs if bug.alone]
+        self.assertTrue(alone)
+        self.assertEqual([bug.name for bug in bugs if not bug.alone] + alone,
+                         [job.name for job in order.in_groups(list(plan.jobs()))[-len(bugs):]])
 
 
 class Ports(unittest.TestCase):

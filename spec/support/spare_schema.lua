@@ -2,7 +2,7 @@
 -- finds its tables without rows, as after a migration tool has created them. An altered schema is dropped.
 --
 -- It ends the server's other sessions, so it needs a private server: scripts/test sets SPEC_REUSES_SCHEMA, except for
--- the files in scripts/test.d/fresh-schema.txt and under --full.
+-- the files in scripts/test.d/fresh-schema.txt and in the steps fresh-postgres and fresh-mysql.
 local folder = require "spec.support.folder"
 
 local spare_schema = {}

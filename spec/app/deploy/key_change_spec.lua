@@ -1,5 +1,4 @@
 -- Deployments that change a listener's keys under traffic, while busy workers leave checkpoints unwritten.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

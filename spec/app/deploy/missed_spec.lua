@@ -1,5 +1,5 @@
 -- The events that a consumer passes during a rollback: each is handled once, or is one dead letter.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,5 @@
 -- A rollback hands a moved handler back although the newer scripts can no longer remove any lag.
--- Tags: #wide #asan #full-mysql #full-postgres
+-- Tags: #wide #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local moves = require "spec.support.moves"

@@ -1,5 +1,5 @@
 -- Consumers that only share an event type are left alone.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local moves = require "spec.support.moves"

@@ -1,5 +1,5 @@
 -- A rollback moves a type for some aggregates or sources, and leaves the others without a handler.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local dialect = require "spec.support.dialect"
 local moves = require "spec.support.moves"
 

@@ -1,5 +1,4 @@
 -- An event type that leaves one consumer and enters another: each effect happens once, or the deployment stops.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

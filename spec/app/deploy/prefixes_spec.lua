@@ -1,5 +1,4 @@
 -- `schema.prefix` does not rename the tables of projections, so a deployment warns if two applications share one.
--- Tags: #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

@@ -1,6 +1,5 @@
 -- The privileges of a host's user: those in the manual are enough, and a missing one is reported at startup, before
 -- the host joins others.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

@@ -1,5 +1,5 @@
 -- Deadlines, jobs and side-by-side tables that only the newer scripts can serve after a rollback.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

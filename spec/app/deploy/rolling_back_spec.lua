@@ -1,5 +1,5 @@
 -- A rollback by restarts: older scripts deploy themselves when the newer hosts have gone.
--- Tags: #wide #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,5 @@
 -- Rolling deployments: the newest scripts own a consumer, and other hosts release it.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

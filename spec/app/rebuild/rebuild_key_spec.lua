@@ -1,6 +1,5 @@
 -- A rebuild of one read model must not count a message twice, mix two declarations, or lose data that cannot be
 -- recreated.
--- Tags: #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,4 @@
 -- A rebuild of a list of keys gives what a full rebuild would give for them, in one pass and one transaction.
--- Tags: #cheap-sqlite
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

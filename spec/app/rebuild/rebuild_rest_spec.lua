@@ -1,5 +1,4 @@
 -- Rebuilds with missing history, and with a topic that the consumer no longer reads.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,6 +1,6 @@
 -- Rebuild in place: which read models count as absent, which are deleted at the end, and the state after a crash or
 -- failure midway.
--- Tags: #asan #full-postgres #full-mysql
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,4 @@
 -- What a rebuild does to a table that no longer fits, and what it checks before it changes anything.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,4 @@
 -- A projection that gets a new name must not count its events twice.
--- Tags: #cheap-sqlite
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,5 +1,4 @@
 -- Side-by-side rebuilds of SQL projections. scripts/faults --case shadow adds hosts, kill -9 and a concurrent reader.
--- Tags: #cheap-sqlite
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

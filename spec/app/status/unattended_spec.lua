@@ -1,5 +1,5 @@
 -- Due jobs and messages are a problem if none is attempted, but not while they wait for a reason.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,4 +1,4 @@
--- Tags: #wide #cheap-sqlite
+-- Tags: #wide
 local application = require "spec.support.application"
 local broker = require "spec.support.broker"
 local folder = require "spec.support.folder"

@@ -1,5 +1,4 @@
 -- Closed streams on each path that writes. scripts/model checks random histories.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

@@ -1,4 +1,4 @@
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 -- A match needs a review unless its row's origin or content shows another owner.
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"

@@ -1,4 +1,3 @@
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 local process = require "spec.support.process"

@@ -1,5 +1,4 @@
 -- A command over HTTP has read a name when its subject is forgotten, and then copies the name into a new event.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

@@ -1,4 +1,3 @@
--- Tags: #cheap-sqlite #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 

@@ -1,5 +1,4 @@
 -- Another person may have a value that is erased.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 local json = require("moontide").json

@@ -1,5 +1,4 @@
 -- Sequences give the same number to unrelated things, so a number alone does not make a row the subject's.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 local moontide = require "moontide"

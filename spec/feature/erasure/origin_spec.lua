@@ -1,5 +1,4 @@
 -- An erasure changes rows by their origin, and then searches all tables to verify.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 local json = require("moontide").json

@@ -1,4 +1,3 @@
--- Tags: #cheap-sqlite #cheap-postgres #cheap-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"

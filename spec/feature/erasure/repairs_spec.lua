@@ -1,4 +1,4 @@
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 -- An operator's repairs, and the notes of `status`, keep no personal value after an erasure.
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"

@@ -1,4 +1,3 @@
--- Tags: #cheap-sqlite
 -- Customers share names and towns, and customers, orders and tickets all count from 1.
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"

@@ -1,5 +1,4 @@
 -- `forget --scan` of 0.4.0 listed the events that held an erased value, but kept no digest of that value.
--- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 

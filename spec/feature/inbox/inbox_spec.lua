@@ -1,5 +1,5 @@
 -- The rules of an inbox that do not depend on its broker.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"

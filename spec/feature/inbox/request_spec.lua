@@ -1,5 +1,5 @@
 -- Requests and replies between a saga and a listener, through two inboxes.
--- Tags: #asan #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

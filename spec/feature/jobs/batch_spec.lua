@@ -1,5 +1,4 @@
 -- Jobs that share a claim have the results of jobs that run one at a time.
--- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

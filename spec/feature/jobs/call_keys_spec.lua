@@ -1,5 +1,4 @@
 -- A call keeps its idempotency key when its handler runs again and takes another branch.
--- Tags: #full-mysql
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

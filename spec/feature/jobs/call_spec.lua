@@ -1,5 +1,5 @@
 -- ctx:http against the testing kit's mocks.
--- Tags: #asan #full-postgres #full-mysql
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

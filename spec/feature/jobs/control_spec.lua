@@ -1,5 +1,4 @@
 -- Snoozing, throttling, on_failed, priorities and limits of deferred listeners.
--- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

@@ -1,5 +1,4 @@
 -- Delayed jobs and messages, and unique jobs.
--- Tags: #cheap-sqlite #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

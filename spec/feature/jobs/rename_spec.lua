@@ -1,5 +1,4 @@
 -- An operator's commands treat all names of a deferred listener as one listener.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

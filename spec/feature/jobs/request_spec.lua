@@ -1,5 +1,4 @@
 -- Jobs that applications request in SQL.
--- Tags: #full-mysql #full-postgres
 local date = require("moontide").date
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"

@@ -1,5 +1,4 @@
 -- A handler that runs again sends the same requests, and loses no response.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

@@ -1,5 +1,5 @@
 -- The round trips of jobs, and the errors of statements that share one.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"

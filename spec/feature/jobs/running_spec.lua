@@ -1,5 +1,5 @@
 -- Jobs on running hosts, with a real HTTP service that can keep them waiting.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local date = require "moontide.date"

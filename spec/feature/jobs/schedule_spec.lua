@@ -1,5 +1,4 @@
 -- Schedules: firing, missed times, operations, and deployments of other versions.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 local process = require "spec.support.process"

@@ -1,5 +1,4 @@
 -- An update of tzdata changes the offset of a schedule's zone before the schedule has fired.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

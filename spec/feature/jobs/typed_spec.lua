@@ -1,5 +1,5 @@
 -- Typed events: declarations, validation, and the round trip through their tables.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"

@@ -1,5 +1,5 @@
 -- Incidents that stop nothing are logged, and counted for all hosts.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

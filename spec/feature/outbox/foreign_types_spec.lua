@@ -1,5 +1,4 @@
 -- Column types, names and status values that frameworks give their outbox tables.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

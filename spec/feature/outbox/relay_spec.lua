@@ -1,5 +1,5 @@
 -- The relay and routes, judged by what a real webhook receives.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

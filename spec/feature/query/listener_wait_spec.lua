@@ -1,5 +1,5 @@
 -- A query's `wait` covers the listeners whose tables it reads.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

@@ -1,5 +1,5 @@
 -- Declared queries over HTTP, on the command line and in the testing kit.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

@@ -1,6 +1,5 @@
 -- Tries every option of a subcommand on each of its bulk actions. The actions and options come from the OpenAPI
 -- document, so a new one is tested too, or fails for want of a sample value.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local backlog = require "spec.support.backlog"
 local dialect = require "spec.support.dialect"

@@ -1,4 +1,3 @@
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local moontide = require "moontide"
 local program = require "spec.support.program"

@@ -1,5 +1,5 @@
 -- `moontide command`: its output and exit status.
--- Tags: #asan #full-mysql
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local proxy = require "spec.support.proxy"

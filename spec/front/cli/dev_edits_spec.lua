@@ -1,5 +1,5 @@
 -- `moontide dev` applies structural edits of the generated shop without a manual step.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

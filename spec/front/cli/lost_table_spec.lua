@@ -1,6 +1,5 @@
 -- A consumer whose table is missing or incomplete stalls without blaming a
 -- message. The status reports that first, with a remedy.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

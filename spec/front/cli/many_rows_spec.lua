@@ -1,7 +1,6 @@
 -- Subcommands that change many rows use transactions of a thousand. After a
 -- failure or a signal, the committed ones remain, and repeating the subcommand
 -- does the rest.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -1,5 +1,4 @@
 -- One read model recomputed from its messages and compared with the stored one.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

@@ -1,6 +1,5 @@
 -- The operator subcommands as processes: their output, their exit status, and
 -- their effect on a running host.
--- Tags: #full-postgres
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

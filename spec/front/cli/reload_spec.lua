@@ -1,7 +1,7 @@
 -- How saved scripts reach a running host: by the file watch, SIGHUP and
 -- `moontide reload`. spec/script/reload_spec.lua tests what a reload accepts
 -- and refuses.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local application = require "spec.support.application"

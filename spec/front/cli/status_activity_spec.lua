@@ -1,5 +1,5 @@
 -- Why a consumer is slow: its time, its busiest key, and the holder of its lock.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

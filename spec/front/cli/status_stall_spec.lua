@@ -1,5 +1,5 @@
 -- A single `moontide status` reports messages that nobody applies.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

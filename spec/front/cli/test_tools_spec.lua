@@ -1,5 +1,4 @@
 -- The tools of `moontide test`: coverage, failure reports, the debugger and --watch.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local process = require "spec.support.process"
 

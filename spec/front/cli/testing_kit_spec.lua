@@ -1,5 +1,4 @@
 -- The testing kit as an application's specs use it, through `moontide test`.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

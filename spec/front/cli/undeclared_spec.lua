@@ -1,6 +1,5 @@
 -- A renamed consumer starts from scratch under its new name. The data of a
 -- renamed or removed consumer would wait forever, so the operator is warned.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,5 @@
 -- The application API: writes, commands, reads and the event stream.
--- Tags: #wide #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

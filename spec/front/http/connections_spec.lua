@@ -1,5 +1,5 @@
 -- The database connections that the HTTP server's threads share.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,5 @@
 -- The routes behind the web console. spec/front/console tests the page itself.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

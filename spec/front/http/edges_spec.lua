@@ -1,5 +1,5 @@
 -- Each type's edges and generated values, from an HTTP request to an indexed column and back.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

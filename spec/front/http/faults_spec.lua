@@ -1,5 +1,5 @@
 -- The HTTP server when its database or its clients disappear.
--- Tags: #wide #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

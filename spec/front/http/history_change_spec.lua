@@ -1,5 +1,5 @@
 -- A database that goes back to an earlier copy, as after a failover to a lagging replica.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

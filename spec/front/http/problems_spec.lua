@@ -1,5 +1,5 @@
 -- The types of problem documents, and the requests that the application routes refuse or wait for.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

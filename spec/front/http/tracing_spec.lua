@@ -1,5 +1,5 @@
 -- Spans and their export. A webhook sink stands in for the collector.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local broker = require "spec.support.broker"
 local dialect = require "spec.support.dialect"

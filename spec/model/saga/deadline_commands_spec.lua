@@ -1,5 +1,4 @@
 -- The `deadlines` subcommand: what an operator sees and does, with and without a host.
--- Tags: #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

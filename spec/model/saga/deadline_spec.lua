@@ -1,6 +1,6 @@
 -- Saga deadlines are set in the saga's transaction and fired once by the owner
 -- of the saga's partition. They never affect another instance with the same id.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

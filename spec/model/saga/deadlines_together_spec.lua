@@ -1,6 +1,5 @@
 -- Deadlines of one saga that are due together fire in one transaction, with the
 -- same result as in separate ones.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

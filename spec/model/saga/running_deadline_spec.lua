@@ -1,6 +1,6 @@
 -- Deadlines in a running host fire on time without constant polling. The owner of the saga's partition fires each one
 -- once, even if a previous owner died while firing.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,6 +1,6 @@
 -- Orchestrated sagas on hosts that are killed. Progress is in the database, so each command, reply and compensation
 -- takes effect once.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -1,4 +1,3 @@
--- Tags: #cheap-sqlite
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

@@ -1,4 +1,4 @@
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local dialect = require "spec.support.dialect"
 local order_saga = require "spec.support.order_saga"
 

@@ -1,5 +1,5 @@
 -- moontide sagas: listing and showing sagas, and what check reports about them.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,7 +1,6 @@
 -- Steps that active sagas need but that are no longer declared. Their replies
 -- match no wanted type, so nothing may be applied until the steps are declared
 -- again.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

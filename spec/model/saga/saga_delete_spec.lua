@@ -1,6 +1,6 @@
 -- An operator deletes a saga while a host works on it. Nothing of it may remain, reappear or affect the next saga
 -- with its id.
--- Tags: #wide #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

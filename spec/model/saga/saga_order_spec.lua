@@ -1,5 +1,4 @@
 -- Active sagas whose steps a later script reorders, or surrounds with new steps.
--- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,7 +1,7 @@
 -- Two writers of one saga, which happens only after a lost lease because a
 -- partition has one owner. The unique constraint and the row's version then
 -- keep one from overwriting the other.
--- Tags: #wide #full-mysql #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

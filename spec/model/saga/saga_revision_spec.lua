@@ -1,5 +1,4 @@
 -- `revision` and `upcast` for the state of a saga.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"

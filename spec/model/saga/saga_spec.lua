@@ -1,6 +1,6 @@
 -- Process managers: one saga per id, whose state, effects and checkpoint commit
 -- in one transaction.
--- Tags: #asan #full-mysql #full-postgres
+-- Tags: #asan #central
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

@@ -1,6 +1,6 @@
 -- Orchestrated sagas: the host sends each step's command, handles the replies,
 -- and compensates the completed steps when one fails.
--- Tags: #asan #full-postgres #full-mysql
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"

@@ -1,4 +1,3 @@
--- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,4 @@
 -- testing.saga: a saga driven step by step, and the assertions about it.
--- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local moontide = require "moontide"

@@ -1,7 +1,7 @@
 -- Hostile handlers. Each is a file in a subfolder, whose header states the expected failure. One host runs them all
 -- next to harmless handlers. It must stay up, apply every other message, and make each hostile message a dead letter
 -- after its last attempt.
--- Tags: #wide #full-postgres #full-mysql
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -1,5 +1,4 @@
 -- Splits the output of `moontide schema print` as Flyway and Liquibase do, and runs it statement by statement.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

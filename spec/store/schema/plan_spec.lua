@@ -1,7 +1,6 @@
 -- How many rows the database reads for each frequent statement. It may read its result, or the rows of one consumer
 -- or window, but never a whole table or the rest of a topic. The tables are large, and are checked before and after a
 -- full ANALYZE.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local statement_text = require "spec.support.statement_text"

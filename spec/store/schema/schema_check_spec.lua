@@ -1,5 +1,4 @@
 -- Host tables that a user has created or altered: their unique keys and column types.
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

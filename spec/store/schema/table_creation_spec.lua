@@ -1,5 +1,4 @@
 -- Tables of projections within each database's limits and naming rules.
--- Tags: #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

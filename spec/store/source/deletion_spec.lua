@@ -1,5 +1,4 @@
 -- Another program deletes streams, including the one with the oldest row.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local source = require "spec.support.source"
 

@@ -1,5 +1,4 @@
 -- Checkpoints must not be applied to other rows than those that they counted.
--- Tags: #cheap-sqlite
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

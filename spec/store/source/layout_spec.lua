@@ -1,5 +1,5 @@
 -- The tables here have the columns and types of each store's own schema.
--- Tags: #wide #full-postgres
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

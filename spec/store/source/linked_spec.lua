@@ -1,5 +1,4 @@
 -- Sources in databases that have no driver, on real H2 and HSQLDB servers.
--- Tags: #cheap-sqlite
 local await = require "spec.support.await"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,4 @@
 -- A source applies each stream in the order of its sequence numbers, or says that it cannot.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local source = require "spec.support.source"
 

@@ -1,5 +1,4 @@
 -- A source purges its old rows, so the read models of those rows are the only copy.
--- Tags: #full-mysql #full-postgres
 local dialect = require "spec.support.dialect"
 local source = require "spec.support.source"
 

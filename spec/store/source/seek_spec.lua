@@ -1,5 +1,4 @@
 -- `moontide seek` on a source: gaps, restores and delivery ids. spec/engine/seek_spec.lua has the general rules.
--- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local source = require "spec.support.source"

@@ -1,4 +1,3 @@
--- Tags: #cheap-postgres
 local await = require "spec.support.await"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"

@@ -1,4 +1,3 @@
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

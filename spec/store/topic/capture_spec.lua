@@ -1,6 +1,5 @@
 -- The capture topic: events that belong to no stream and have their own positions. Tests what `moontide emit` accepts
 -- and stores.
--- Tags: #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local moontide = require "moontide"

@@ -1,5 +1,4 @@
 -- moontide_emit, and its equivalent for SQLite.
--- Tags: #full-postgres
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"

@@ -1,4 +1,3 @@
--- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"

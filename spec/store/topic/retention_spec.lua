@@ -1,5 +1,4 @@
 -- Retention of captured events: by age and by number, and never past a subscribed consumer unless forced.
--- Tags: #full-mysql #full-postgres
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
