@@ -21,6 +21,10 @@ class CannotRun(Exception):
     """The case could not observe a program."""
 
 
+class Killed(CannotRun):
+    """The harness took a program for stuck and killed it. That judgement can be wrong."""
+
+
 @dataclasses.dataclass(frozen=True)
 class Difference:
     subject: str
@@ -89,6 +93,7 @@ class Case:
     observe: Callable[[Trial], Observation]  # runs in a thread, beside other cases
     worse: Callable[[Observation, Observation], list[Difference]] = unequal  # former, new
     real_time: bool = False  # load may change an observation, so a difference must recur
+    seeded: bool = False  # another seed gives the case other work
 
 
 def numbered(workload: Workload, **counts: int) -> list[tuple[int, str]]:

@@ -5,7 +5,7 @@ import http.server
 import re
 import uuid
 
-from case import TIME_LIMIT, CannotRun, Observation, Trial
+from case import TIME_LIMIT, CannotRun, Killed, Observation, Trial
 from costs_host import APP, ITEMS, Host
 from costs_meter import Counts, readable
 from prepare import ROOT
@@ -76,6 +76,9 @@ def run_until_idle(host: Host, service: Service, subject: str) -> Counts:
         # An earlier answer would race with the host's other work.
         while host.spend(60, lambda: readable(service.socket)):
             service.handle_request()
+        if host.process.poll() is None:
+            raise Killed(f"{subject}: the host seemed idle without having finished; its waits are "
+                         f"{host.clock.waits()}\n{host.log.read_text()[-1500:]}")
     if host.process.returncode != 0:
         raise CannotRun(f"{subject}: the run ended with status {host.process.returncode}:\n"
                         + host.log.read_text()[-1500:])

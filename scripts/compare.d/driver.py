@@ -19,7 +19,7 @@ import traceback
 
 import intended
 import prepare
-from case import CannotRun, Case, Difference, Observation, Trial, Workload
+from case import CannotRun, Case, Difference, Killed, Observation, Trial, Workload
 
 # Each part is a module with `cases(workload: Workload) -> Iterable[Case]`.
 PARTS: list[str] = [
@@ -30,6 +30,8 @@ PARTS: list[str] = [
 INTENDED = "scripts/compare.d/intended.txt"
 SHOWN = 12  # differences of one case
 RUNS = 3  # of a case in real time, all of which must differ
+TURNS = 3  # of a program that the harness kills
+DEFAULT_SEED = 1
 
 
 def parse(description: str | None) -> argparse.Namespace:
@@ -40,7 +42,7 @@ def parse(description: str | None) -> argparse.Namespace:
     option("--former", default=os.environ.get("MOONTIDE_FORMER", ""), metavar="COMMIT|PROGRAM",
            help="default MOONTIDE_FORMER, or else the last release")
     option("--new", metavar="COMMIT|PROGRAM", help="default a build of the working tree")
-    option("--seed", type=int, default=1, help="default 1")
+    option("--seed", type=int, default=DEFAULT_SEED, help=f"default {DEFAULT_SEED}")
     option("--size", type=int, default=1, metavar="N",
            help="generate N times as many cases; default 1")
     option("--jobs", type=int, default=2, metavar="N", help="run N cases at once; default 2")
@@ -70,6 +72,7 @@ class Result:
     seconds: float = 0
     allowed: int = 0
     unconfirmed: list[Difference] = dataclasses.field(default_factory=list)
+    kills: list[str] = dataclasses.field(default_factory=list)  # the reasons for repeated turns
 
 
 @dataclasses.dataclass(frozen=True)
@@ -96,11 +99,21 @@ class Comparison:
             raise CannotRun("the case observed nothing")
         return seen
 
-    def run_once(self, case: Case) -> Result:
+    def observe_again_if_killed(self, case: Case, baseline: Observation | None,
+                                kills: list[str]) -> Observation:
+        """A program that really hangs is killed in each turn, and fails the case."""
+        for _ in range(TURNS - 1):
+            try:
+                return self.observe(case, baseline)
+            except Killed as error:
+                kills.append(f"the {'new' if baseline else 'former'} program: {error}")
+        return self.observe(case, baseline)
+
+    def run_once(self, case: Case, kills: list[str]) -> Result:
         former = None
         try:
-            former = self.observe(case, None)
-            found = case.worse(former, self.observe(case, former))
+            former = self.observe_again_if_killed(case, None, kills)
+            found = case.worse(former, self.observe_again_if_killed(case, former, kills))
         except Exception as error:
             reason = str(error) if isinstance(error, CannotRun) else traceback.format_exc()
             return Result([], f"with the {'new' if former else 'former'} program: {reason}")
@@ -109,10 +122,12 @@ class Comparison:
 
     def run(self, case: Case) -> Result:
         start = time.monotonic()
-        first = result = self.run_once(case)
+        kills: list[str] = []
+        first = result = self.run_once(case, kills)
         for _ in range(RUNS - 1):
             if case.real_time and result.differences:
-                result = self.run_once(case)
+                result = self.run_once(case, kills)
+        result.kills = kills
         result.unconfirmed = [] if result.differences else first.differences
         result.seconds = time.monotonic() - start
         return result
@@ -143,13 +158,19 @@ def report(arguments: argparse.Namespace, case: Case, result: Result) -> bool:
     note = f"{result.seconds:.1f} s" + f", {result.allowed} intended" * bool(result.allowed)
     if result.unconfirmed:
         note += f", did not recur: {result.unconfirmed[0]}"
-    print(f"{'FAIL' if lines else 'pass'} {case.name} ({note})", *"\n".join(lines).splitlines(),
-          sep="\n  ", flush=True)
+    repeats = [f"repeated after the harness killed {kill.splitlines()[0]}" for kill in result.kills]
+    print(f"{'FAIL' if lines else 'pass'} {case.name} ({note})", *repeats,
+          *"\n".join(lines).splitlines(), sep="\n  ", flush=True)
     return not lines
 
 
-def report_unused(allowances: list[intended.Allowance]) -> list[bool]:
-    unused = [item for item in allowances if not item.used]
+def report_unused(allowances: list[intended.Allowance], cases: list[Case],
+                  compared: set[str], seed: int) -> list[bool]:
+    """A line can be needed by a case that was not compared, or by the default seed's work."""
+    unknown = [case.name for case in cases
+               if case.name not in compared or case.seeded and seed != DEFAULT_SEED]
+    unused = [item for item in allowances
+              if not (item.used or any(intended.matches(item.case, name) for name in unknown))]
     for item in unused:
         print(f"FAIL {INTENDED}:{item.line} matches no difference; remove the line")
     return [False] * len(unused)
@@ -164,8 +185,8 @@ def main(description: str | None) -> None:
         sys.exit(f"compare: {INTENDED}, {error}")
     prepare.packages()
     workload = Workload(arguments.seed, arguments.size, prepare.source(arguments.former))
-    cases = select([case for part in PARTS
-                    for case in importlib.import_module(part).cases(workload)], arguments.cases)
+    known = [case for part in PARTS for case in importlib.import_module(part).cases(workload)]
+    cases = select(known, arguments.cases)
     if arguments.list:
         print(*(case.name for case in cases), sep="\n")
         return
@@ -173,9 +194,12 @@ def main(description: str | None) -> None:
     comparison = Comparison(prepare.program(arguments.former), new, allowances, arguments.keep)
     with prepare.servers({case.dialect for case in cases}), \
             concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
-        passes = [report(arguments, case, result)
-                  for case, result in zip(cases, pool.map(comparison.run, cases))]
-    if not (arguments.cases or arguments.former or arguments.new) and arguments.seed == 1:
-        passes += report_unused(allowances)
+        passes, compared = [], set()
+        for case, result in zip(cases, pool.map(comparison.run, cases)):
+            passes.append(report(arguments, case, result))
+            if not result.error:
+                compared.add(case.name)
+    if not (arguments.former or arguments.new):
+        passes += report_unused(allowances, known, compared, arguments.seed)
     print(f"{passes.count(True)} passed, {passes.count(False)} failed")
     sys.exit(0 if passes and all(passes) else 1)

@@ -122,4 +122,4 @@ def cases(workload: Workload) -> Iterator[Case]:
         name = f"results/effects/{number}-{order}{'-triggers' * bool(triggers)}/{dialect}"
         yield Case(name, dialect,
                    functools.partial(observe, workload.seed, number, order, triggers),
-                   rows.differences, real_time=dialect != "sqlite")
+                   rows.differences, real_time=dialect != "sqlite", seeded=True)

@@ -75,4 +75,4 @@ def cases(workload: Workload) -> Iterator[Case]:
         upgrades = number % 2 == 0
         yield Case(f"results/model/{number}{'-upgrade' * upgrades}/{dialect}", dialect,
                    functools.partial(observe, workload.seed, number, upgrades),
-                   real_time=dialect != "sqlite")
+                   real_time=dialect != "sqlite", seeded=True)

@@ -19,4 +19,4 @@ def cases(workload: Workload) -> Iterator[Case]:
             upgrades = number % 2 == 0
             yield Case(f"verdicts/{kind}/{number}{'-upgrade' * upgrades}/{dialect}", dialect,
                        functools.partial(observe, f"{workload.seed}/{kind}/{number}", upgrades),
-                       verdicts_judge.worse, real_time=dialect != "sqlite")
+                       verdicts_judge.worse, real_time=dialect != "sqlite", seeded=True)

@@ -2,6 +2,7 @@
 
 import pathlib
 import shutil
+import signal
 import sys
 import tempfile
 import unittest
@@ -12,7 +13,8 @@ sys.path[:0] = [str(ROOT / "scripts/compare.d"), str(ROOT / "scripts/lib")]
 import costs  # noqa: E402
 import costs_ctx  # noqa: E402
 import costs_http  # noqa: E402
-from case import CannotRun  # noqa: E402
+from case import CannotRun, Killed  # noqa: E402
+from costs_host import Host  # noqa: E402
 from costs_meter import OPENED, SENT, TRIPS  # noqa: E402
 
 
@@ -50,3 +52,29 @@ class Costs(unittest.TestCase):
             source.write_text(source.read_text().replace('"upsert"', '"merge"'))
             with mock.patch.object(costs_ctx, "ROOT", root):
                 self.assertRaisesRegex(CannotRun, "ctx.merge has no case", costs_ctx.check_members)
+
+
+class Harness(unittest.TestCase):
+    def failure(self, script, spend):
+        """Runs a shell script in place of the program. The clock and the meter are doubles."""
+        with tempfile.TemporaryDirectory() as name:
+            folder = pathlib.Path(name)
+            program = folder / "program"
+            program.write_text(f"#!/bin/sh\n{script}\n")
+            program.chmod(0o755)
+            host = Host.__new__(Host)
+            host.trial = mock.Mock(program=program, folder=folder)
+            host.clock, host.meter = mock.Mock(variables={}), mock.Mock(counts=dict)
+            host.url, host.variables, host.log = "none", {}, folder / "log"
+            host.spend = lambda *_: spend(host.process)
+            with self.assertRaises(CannotRun) as raised:
+                costs_ctx.run_until_idle(host, None, "start")
+            return type(raised.exception), host.process.returncode
+
+    def test_a_run_that_only_seems_idle_is_killed_and_may_be_repeated(self):
+        self.assertEqual((Killed, -signal.SIGKILL),
+                         self.failure("exec sleep 3600", lambda _: False))
+
+    def test_a_run_that_dies_by_itself_is_not_repeated(self):
+        self.assertEqual((CannotRun, -signal.SIGKILL),
+                         self.failure("kill -9 $$", lambda process: process.wait() is None))

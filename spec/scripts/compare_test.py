@@ -1,10 +1,15 @@
 """What scripts/compare counts as a difference."""
 
+import argparse
+import contextlib
+import io
 import pathlib
 import random
+import re
 import sys
 import unittest
 import uuid
+from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "scripts/compare.d"))
 import driver  # noqa: E402
@@ -12,11 +17,16 @@ import intended  # noqa: E402
 import results_specs  # noqa: E402
 import rows  # noqa: E402
 import verdicts_app  # noqa: E402
-from case import Case, Difference  # noqa: E402
+from case import CannotRun, Case, Difference, Killed  # noqa: E402
 from verdicts_edits import Editor  # noqa: E402
 from verdicts_judge import Stage, worse  # noqa: E402
 
 A, B, C = (str(uuid.UUID(int=number)) for number in (1, 2, 3))
+
+
+def printed(function, *arguments):
+    with contextlib.redirect_stdout(io.StringIO()) as output:
+        return function(*arguments), output.getvalue()
 
 
 def subjects(differences):
@@ -108,6 +118,19 @@ class Intended(unittest.TestCase):
         self.assertTrue(intended.allow(lines, "a/1", Difference("n[0]", 1, 2)))
         self.assertEqual([4], [item.line for item in lines if not item.used])
 
+    def test_an_unused_line_fails_once_all_of_its_cases_are_compared(self):
+        cases = [Case("a/1", "sqlite", dict), Case("a/2", "sqlite", dict),
+                 Case("b/1", "sqlite", dict, seeded=True)]
+        lines = intended.parse("\n".join(f"{case} | n: * | why"
+                                         for case in ("a/1", "a/*", "b/*", "*/1", "gone", "a/1")))
+        lines[-1].used = True
+        for compared, seed, expected in (({"a/1", "a/2", "b/1"}, 1, [1, 2, 3, 4, 5]),
+                                         ({"a/1", "a/2", "b/1"}, 7, [1, 2, 5]),
+                                         ({"a/1"}, 1, [1, 5]), ({"b/1"}, 1, [3, 5])):
+            passes, text = printed(driver.report_unused, lines, cases, compared, seed)
+            self.assertEqual(expected, list(map(int, re.findall(r"txt:(\d+)", text))))
+            self.assertEqual([False] * len(expected), passes)
+
     def test_an_intended_row_hides_no_other_row_of_its_table(self):
         lines = intended.parse("a | t: (x*) 1 -> 0 | why")
         found = rows.differences({"t": ["x1", "y"]}, {"t": ["x2"]})
@@ -121,8 +144,7 @@ class Intended(unittest.TestCase):
 
 class Driver(unittest.TestCase):
     def run_case(self, *observations, real_time=False):
-        remaining = list(observations)
-        case = Case("a", "sqlite", lambda _: remaining.pop(0), real_time=real_time)
+        case = Case("a", "sqlite", mock.Mock(side_effect=observations), real_time=real_time)
         return driver.Comparison("old", "new", []).run(case)
 
     def test_each_program_gets_a_turn(self):
@@ -132,7 +154,7 @@ class Driver(unittest.TestCase):
 
     def test_a_case_fails_if_it_observes_nothing_or_raises(self):
         self.assertRegex(self.run_case({}, {}).error, "former program.*observed nothing")
-        self.assertRegex(self.run_case({"n": 1}).error, "(?s)new program.*IndexError")
+        self.assertRegex(self.run_case({"n": 1}, IndexError()).error, "(?s)new program.*IndexError")
 
     def test_only_a_difference_in_real_time_must_recur(self):
         differing, equal = [{"n": 1}, {"n": 2}], [{"n": 1}, {"n": 1}]
@@ -140,6 +162,24 @@ class Driver(unittest.TestCase):
         self.assertTrue(self.run_case(*differing * driver.RUNS, real_time=True).differences)
         result = self.run_case(*differing, *equal, real_time=True)
         self.assertEqual(([], ["n"]), (result.differences, subjects(result.unconfirmed)))
+
+    def test_a_turn_that_the_harness_has_killed_is_repeated_and_reported(self):
+        kills = [Killed("idle")] * (driver.TURNS - 1)
+        result = self.run_case(*kills, {"n": 1}, Killed("asleep\nlog"), {"n": 1})
+        passed, text = printed(driver.report, argparse.Namespace(keep=None),
+                               Case("a", "sqlite", dict), result)
+        self.assertTrue(passed)
+        self.assertEqual(["  repeated after the harness killed the former program: idle"] * 2
+                         + ["  repeated after the harness killed the new program: asleep"],
+                         text.splitlines()[1:])
+
+    def test_a_program_that_hangs_in_each_turn_fails(self):
+        result = self.run_case({"n": 1}, *[Killed("idle")] * driver.TURNS, {"n": 1})
+        self.assertEqual("with the new program: idle", result.error)
+
+    def test_another_failure_is_not_repeated(self):
+        result = self.run_case({"n": 1}, CannotRun("crashed"), {"n": 1}, real_time=True)
+        self.assertEqual("with the new program: crashed", result.error)
 
     def test_a_pattern_selects_whole_segments_and_must_match(self):
         cases = [Case(name, "sqlite", dict) for name in ("a/1/x", "a/10/x", "b/1/y")]
