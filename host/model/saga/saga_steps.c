@@ -667,6 +667,16 @@ void saga_steps_reply(struct saga_steps *steps,
         undone(steps, turn, row);
 }
 
+/* The awaited command or compensation is done, without a reply. */
+static void conclude(struct saga_steps *steps, struct saga_steps_turn *turn,
+                     struct saga_step_row *row)
+{
+    if (awaits_reply(row))
+        succeed(steps, turn, row);
+    else
+        undone(steps, turn, row);
+}
+
 bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
                         struct saga_steps_turn *turn)
 {
@@ -674,7 +684,8 @@ bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
     bool retriable = rule_of(steps, row)->retriable;
 
     if (rejection.data == NULL) {
-        saga_steps_confirm(steps, row->name, turn);
+        *turn = (struct saga_steps_turn){.taken = false};
+        conclude(steps, turn, row);
         return true;
     }
     if (awaits_confirmation(row)) {
@@ -781,10 +792,7 @@ void saga_steps_confirm(struct saga_steps *steps, struct text name,
     if (row == NULL || !text_equal(row->name, name))
         return;
     saga_step_action_add(steps, row, SAGA_ACTION_CONFIRM);
-    if (awaits_reply(row))
-        succeed(steps, turn, row);
-    else
-        undone(steps, turn, row);
+    conclude(steps, turn, row);
 }
 
 const struct saga_step_message *

@@ -90,6 +90,14 @@ dialect.each(function(database)
       assert.equal(1, #rig.host:emitted "Completed")
     end)
 
+    it("is not reported as confirmed by an operator", function()
+      give "Booked"
+      give "Declined"
+      assert.equal("Taken room, Taken car, Freed car, Freed room", done())
+      assert.is_nil(step(1).operator)
+      assert.not_matches("operator", rig:log())
+    end)
+
     it("cancels the saga when it is rejected", function()
       lock("car", true)
       give("Booked")
