@@ -1,10 +1,18 @@
--- A host of the last release meets cancellations and repairs. scripts/rolling-upgrade runs this file.
+-- A host of an earlier release meets cancellations and repairs. scripts/rolling-upgrade runs this file.
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 
 local OLD = assert(os.getenv "MOONTIDE_FORMER", "run scripts/rolling-upgrade")
+
+-- Version 0.5.0 and earlier ones cannot execute these requests.
+local EXECUTES = (function()
+  local place = folder.new()
+  local printed = place:exec(OLD, "--version").out
+  place:close()
+  return not printed:find " 0%.[0-5]%."
+end)()
 
 local HANDLERS = [[
 local m = require "moontide"
@@ -46,9 +54,13 @@ dialect.each(function(database)
     app:ok("sagas", "retry", "order", "former", "--fresh", "--force")
     app:ok("sagas", "retry", "order", "fresh", "--fresh", "--force")
     app:ok("sagas", "confirm", "order", "confirmed", "pay", "--payload", "{}")
-    after_old_host { "SENT", "SENT", "SENT", "SENT" }
+    if EXECUTES then
+      after_old_host { "COMPENSATING", "REPLACED SENT", "REPLACED SENT", "SUCCEEDED SENT" }
+    else
+      after_old_host { "SENT", "SENT", "SENT", "SENT" }
+      assert.matches("requested a cancellation, which failed", (app:ok("sagas", "show", "order", "cancelled")))
+    end
 
-    assert.matches("requested a cancellation, which failed", (app:ok("sagas", "show", "order", "cancelled")))
     app:ok("run", "--until-idle")
     give("cancelled", "Paid")
     give("cancelled", "Voided")
@@ -58,14 +70,19 @@ dialect.each(function(database)
       "COMPENSATED COMPENSATING", "REPLACED SUCCEEDED SENT", "REPLACED SUCCEEDED SENT", "SUCCEEDED SENT" }
   end)
 
-  it("gets no order while it runs, and derives the same delivery ids in a new database", function()
+  it("gets only orders that it can execute, and derives the same delivery ids in a new database", function()
     local app = application.new { database = database, handlers = { ["all.lua"] = HANDLERS, ["bill.lua"] = BILL } }
     finally(function() app:close() end)
     app:append { { type = "Placed", payload = '{"order":"A"}' } }
     app:ok("run", "--until-idle")
     local old = await.ready(await.launch(app, OLD, "run", "--workers", "1"))
     await.value(old, app.db, "SELECT count(*) FROM MOONTIDE_STATE WHERE kind = 'host-release'", "1")
-    assert.matches("older than 0.6.0", app:expect(1, "sagas", "cancel", "order", "A").err)
+    if EXECUTES then
+      app:ok("sagas", "retry", "order", "A", "--fresh")
+      await.value(old, app.db, "SELECT max(round) FROM SAGA_STEPS", "2")
+    else
+      assert.matches("older than 0.6.0", app:expect(1, "sagas", "cancel", "order", "A").err)
+    end
     for _, host in ipairs { await.ready(await.launch(app, folder.program, "run", "--workers", "1")), old } do
       host:signal "TERM"
       assert.equal(0, host:wait(60).code, host:err())
