@@ -1,11 +1,4 @@
-/*
- * Saga step action -- records what an operator did to a step. The actions are
- * stored at the start of failure_reason, which needs no change of the schema:
- *
- *     [operator: retry 2026-05-04T10:00:00.000000Z] no reply within 10 min
- *
- * Loading separates them again, so scripts see only the reason.
- */
+/* Saga step action -- records what an operator did to a step. */
 #ifndef HOST_MODEL_SAGA_SAGA_STEP_ACTION_H
 #define HOST_MODEL_SAGA_SAGA_STEP_ACTION_H
 
@@ -35,11 +28,10 @@ void saga_step_action_add(const struct saga_steps *steps,
                           struct saga_step_row *row,
                           enum saga_step_action_kind kind);
 
-/** Moves the actions out of a loaded row's reason. */
-void saga_step_action_load(struct saga_step_row *row, struct arena *arena);
-/** The value of failure_reason. A reason that no longer fits ends in "...". */
-struct text saga_step_action_column(const struct saga_step_row *row,
-                                    struct arena *arena);
+/** Records an action as saga_step_action_add does, without changing the row
+ * otherwise. */
+void saga_step_action_put(struct saga_step_row *row,
+                          struct saga_step_action action, struct arena *arena);
 
 /** Logs the actions that are not stored yet. */
 void saga_step_action_log(const struct saga_steps *steps, const struct log *log,

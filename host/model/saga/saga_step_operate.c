@@ -6,7 +6,7 @@
 #include "engine/rows/deadline.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_fresh.h"
-#include "model/saga/saga_step_action.h"
+#include "model/saga/saga_step_reason.h"
 #include "model/saga/saga_step_store.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
@@ -267,7 +267,7 @@ static struct text marked_reason(const struct order *o)
     struct saga_step_row row = o->receipt->row;
 
     row.reason = TEXT_LITERAL(SAGA_STEPS_CANCEL_MARK);
-    return saga_step_action_column(&row, o->steps.arena);
+    return saga_step_reason_column(&row, o->steps.arena);
 }
 
 /* Every order replaces an earlier repair. A repeated cancellation is stored

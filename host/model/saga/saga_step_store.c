@@ -1,7 +1,7 @@
 #include "model/saga/saga_step_store.h"
 
 #include "model/saga/saga_declared.h"
-#include "model/saga/saga_step_action.h"
+#include "model/saga/saga_step_reason.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
@@ -169,7 +169,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         r->compensation_id = db_get_uuid(row, 6);
     if (owner->chain != NULL && r->deadline_at != 0)
         *owner->chain = text_or_none(load, row, 16);
-    saga_step_action_load(r, load->arena);
+    saga_step_reason_load(r, load->arena);
     r->step = find_step(steps, r->name);
     known = saga_step_state_parse(state, &r->state);
     if (r->state == SAGA_STEP_SKIPPED && r->sends + r->compensation_sends > 0)
@@ -234,7 +234,7 @@ static void fill_changing(const struct saga_step_row *row, int64_t now_us,
     v[COLUMN_COMPENSATION_SENDS] = db_integer(row->compensation_sends);
     v[COLUMN_MESSAGE] = db_text_value(row->message);
     v[COLUMN_DEADLINE_AT] = time_value(row->deadline_at);
-    v[COLUMN_REASON] = db_text_value(saga_step_action_column(row, arena));
+    v[COLUMN_REASON] = db_text_value(saga_step_reason_column(row, arena));
     v[COLUMN_ANSWERED_AT] = time_value(row->answered_at);
     v[COLUMN_COMPENSATION_SENT_AT] = time_value(row->compensation_sent_at);
     v[COLUMN_COMPENSATED_AT] = time_value(row->compensated_at);

@@ -267,16 +267,9 @@ void saga_steps_chosen(struct saga_steps *steps, bool runs,
         go_on(steps, turn, turn->asked + 1);
 }
 
-/* Ends the reason of a step. `answered_at` stays unset, because it would hide a
- * success that still follows. */
-#define DECLINED_LATE "; declined later"
-
 static bool is_answered(const struct saga_step_row *row)
 {
-    return row->answered_at != 0 ||
-           (row->reason.data != NULL &&
-            memmem(row->reason.data, row->reason.len, DECLINED_LATE,
-                   strlen(DECLINED_LATE)) != NULL);
+    return row->answered_at != 0 || row->declined_late;
 }
 
 bool saga_steps_are_open(const struct saga_steps *steps)
@@ -393,6 +386,7 @@ static struct saga_step_row *replace(struct saga_steps *steps,
                            ->answered_at;
     end_wait(turn, row, SAGA_STEP_REPLACED);
     row->reason = replaced_by(steps, next.round);
+    row->declined_late = false; /* 0.6.0 compares the whole reason */
     return add_row(steps, &next);
 }
 
@@ -502,17 +496,11 @@ static void succeed(struct saga_steps *steps, struct saga_steps_turn *turn,
 static void decline_late(struct saga_steps *steps, struct saga_steps_turn *turn,
                          struct saga_step_row *row)
 {
-    struct buffer reason = BUFFER_EMPTY;
-
     /* Only a restart needs to know, or the operator who replaced a command. */
     if ((steps->lineage == NULL && row->state != SAGA_STEP_REPLACED) ||
         is_answered(row))
         return;
-    buffer_append_text(&reason, row->reason);
-    buffer_append_string(&reason, DECLINED_LATE);
-    row->reason = arena_copy(steps->arena, buffer_text(&reason));
-    row->changed = turn->noted = true;
-    buffer_free(&reason);
+    row->declined_late = row->changed = turn->noted = true;
 }
 
 static void decline(struct saga_steps *steps, struct saga_steps_turn *turn,

@@ -84,6 +84,9 @@ struct saga_step_row {
     int sends, compensation_sends;
     struct text message; /* JSON of the sent message until its reply, or NULL */
     struct text reason;  /* why it failed, or NULL */
+    /* A failure arrived when it was no longer awaited. `answered_at` stays
+     * unset, because it would hide a success that still follows. */
+    bool declined_late;
     int64_t deadline_at, sent_at, answered_at;
     int64_t compensation_sent_at, compensated_at;
     const struct saga_step_action *actions; /* an operator's, oldest first */

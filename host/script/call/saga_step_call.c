@@ -1,7 +1,7 @@
 #include "script/call/saga_step_call.h"
 
 #include "base/clock.h"
-#include "model/saga/saga_steps.h"
+#include "model/saga/saga_step_reason.h"
 #include "script/call/mistake.h"
 #include "script/call/returned.h"
 #include "script/value/json_codec.h"
@@ -119,6 +119,8 @@ static void set_number(lua_State *L, const char *name, int number)
 
 static void push_row(lua_State *L, const struct saga_step_row *row)
 {
+    char reason[SAGA_STEP_REASON_SIZE];
+
     lua_createtable(L, 0, 14);
     set_text(L, "step", row->name);
     set_number(L, "round", row->round);
@@ -128,7 +130,7 @@ static void push_row(lua_State *L, const struct saga_step_row *row)
         set_id(L, "compensation_id", &row->compensation_id);
     set_number(L, "sends", row->sends);
     set_number(L, "compensation_sends", row->compensation_sends);
-    set_text(L, "reason", row->reason);
+    set_text(L, "reason", saga_step_reason_shown(row, reason));
     set_time(L, "deadline_at", row->deadline_at);
     set_time(L, "sent_at", row->sent_at);
     set_time(L, "answered_at", row->answered_at);

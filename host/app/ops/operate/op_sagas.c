@@ -6,6 +6,7 @@
 #include "model/saga/saga_revision.h"
 #include "model/saga/saga_step_action.h"
 #include "model/saga/saga_step_operate.h"
+#include "model/saga/saga_step_reason.h"
 
 #include <inttypes.h>
 
@@ -73,6 +74,7 @@ static void action_members(struct result *r, const void *value)
 static void step_members(struct result *r, const void *value)
 {
     const struct saga_step_row *row = value;
+    char reason[SAGA_STEP_REASON_SIZE];
 
     result_text(r, "step", row->name);
     result_integer(r, "round", row->round);
@@ -82,7 +84,7 @@ static void step_members(struct result *r, const void *value)
               row->has_compensation_id ? &row->compensation_id : NULL);
     result_integer(r, "sends", row->sends);
     result_integer(r, "compensation_sends", row->compensation_sends);
-    result_text(r, "failure_reason|null", row->reason);
+    result_text(r, "failure_reason|null", saga_step_reason_shown(row, reason));
     result_time(r, "deadline_at|null", row->deadline_at);
     result_time(r, "sent_at|null", row->sent_at);
     result_time(r, "answered_at|null", row->answered_at);
