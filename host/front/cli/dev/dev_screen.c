@@ -156,7 +156,7 @@ static void put_line(struct arena *arena, struct dev_block *block,
 bool dev_screen_begin(struct dev_screen *screen, const struct uuid *id,
                       const char *format, ...)
 {
-    struct buffer title = BUFFER_EMPTY;
+    struct buffer title = BUFFER_EMPTY, safe = BUFFER_EMPTY;
     struct dev_block *block;
     va_list args;
 
@@ -169,10 +169,12 @@ bool dev_screen_begin(struct dev_screen *screen, const struct uuid *id,
         va_end(args);
         block = add_block(screen);
         block->id = *id;
-        block->title = arena_string(&screen->arena, buffer_text(&title));
+        output_safe(&safe, buffer_text(&title)); /* a title is one line */
+        block->title = arena_string(&screen->arena, buffer_text(&safe));
         screen->nmessages++;
     }
     pthread_mutex_unlock(&screen->lock);
+    buffer_free(&safe);
     buffer_free(&title);
     return block != NULL;
 }

@@ -1,6 +1,8 @@
 #include "front/cli/dev/dev_trace.h"
 
 #include "base/json.h"
+#include "front/cli/output.h"
+#include "model/outgoing.h"
 #include "model/saga/saga_steps.h"
 #include "script/call/handler_call.h"
 #include "script/call/handler_code.h"
@@ -86,11 +88,25 @@ static struct buffer *detail(struct traced *t)
     return &t->line;
 }
 
+/* Keys, types and rejections may have line breaks, which are shown as escapes.
+ * If `key` is NULL, the line is also the key. */
+static bool note(struct dev_screen *screen, const struct uuid *id,
+                 const char *key, const struct buffer *line)
+{
+    struct buffer safe = BUFFER_EMPTY;
+    bool shown;
+
+    output_safe(&safe, buffer_text(line));
+    shown = dev_screen_note(screen, id, key != NULL ? key : safe.data,
+                            DEV_PLAIN, safe.data);
+    buffer_free(&safe);
+    return shown;
+}
+
 static enum status end(struct traced *t, bool deadline, enum status status)
 {
     if (t->shown && status == STATUS_OK && show(t, deadline))
-        (void)dev_screen_note(t->trace->screen, &t->call->message->id,
-                              t->line.data, DEV_PLAIN, t->line.data);
+        (void)note(t->trace->screen, &t->call->message->id, NULL, &t->line);
     if (is_host(t->trace))
         t->trace->current = t->outer;
     buffer_free(&t->line);
@@ -264,14 +280,14 @@ run_command(void *code, const struct handler_call *call, size_t slot,
         (void)dev_screen_begin(trace->screen, &block, "%s", line.data);
         buffer_clear(&line);
     }
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
         describe_decision(decision, &line);
-    else
+        (void)note(trace->screen, &block, key, &line);
+    } else {
         buffer_append_string(&line, status == STATUS_FAILED ? failure->reason
                                                             : "failed");
-    (void)dev_screen_note(trace->screen, &block, key,
-                          status == STATUS_OK ? DEV_PLAIN : DEV_ERROR,
-                          line.data);
+        (void)dev_screen_note(trace->screen, &block, key, DEV_ERROR, line.data);
+    }
     buffer_free(&line);
     return status;
 }
@@ -289,8 +305,7 @@ static struct connector_result publish(void *screen, const char *publisher,
                   TEXT_ARGS(event->type), publisher);
     dev_screen_value(screen, event->payload, &line);
     if (!uuid_parse(event->causation_id, &cause) ||
-        !dev_screen_note(screen, &cause, arena_string(arena, event->id),
-                         DEV_PLAIN, line.data))
+        !note(screen, &cause, arena_string(arena, event->id), &line))
         (void)dev_screen_begin(screen, &own, "%s", line.data);
     buffer_free(&line);
     return (struct connector_result){.outcome = CONNECTOR_SENT};
@@ -313,17 +328,14 @@ void dev_trace_init(struct dev_trace *trace, struct dev_screen *screen)
 static void note_emitted(struct dev_screen *screen, const struct message *event)
 {
     struct buffer line = BUFFER_EMPTY;
+    struct arena arena = ARENA_EMPTY;
     struct uuid cause;
-    struct text raw;
 
-    if (event->metadata.data == NULL ||
-        !json_find_scalar(event->metadata, TEXT_LITERAL("causation_id"),
-                          &raw) ||
-        raw.len < 2 ||
-        !uuid_parse((struct text){raw.data + 1, raw.len - 2}, &cause))
-        return;
     buffer_printf(&line, "emitted " TEXT_FORMAT, TEXT_ARGS(event->type));
-    (void)dev_screen_note(screen, &cause, line.data, DEV_PLAIN, line.data);
+    if (uuid_parse(outgoing_member(&arena, event->metadata, "causation_id"),
+                   &cause))
+        (void)note(screen, &cause, NULL, &line);
+    arena_free(&arena);
     buffer_free(&line);
 }
 
