@@ -1,7 +1,5 @@
 #include "model/empty_lists.h"
 
-#include "base/json.h"
-
 struct fix {
     struct text json;
     struct arena *arena;
@@ -10,6 +8,13 @@ struct fix {
 
 static void visit(struct fix *fix, const struct declaration_field *field,
                   struct json_value value);
+
+bool empty_lists_is_empty_object(struct json_value value)
+{
+    struct json_members members = json_members_of(value);
+
+    return value.kind == JSON_OBJECT && !json_items_next(&members, &value);
+}
 
 static void visit_members(struct fix *fix,
                           const struct declaration_field *fields, size_t count,
@@ -39,15 +44,29 @@ static void visit(struct fix *fix, const struct declaration_field *field,
 
         while (json_items_next(&items, &value))
             visit(fix, field->inner, value);
-    } else if (is_list && text_equal(value.raw, TEXT_LITERAL("{}"))) {
+    } else if (is_list && empty_lists_is_empty_object(value)) {
         const ptrdiff_t at = value.raw.data - fix->json.data;
 
         if (fix->copy == NULL)
             fix->copy = memcpy(arena_alloc_zero(fix->arena, fix->json.len + 1),
                                fix->json.data, fix->json.len);
         fix->copy[at] = '[';
-        fix->copy[at + 1] = ']';
+        fix->copy[at + (ptrdiff_t)value.raw.len - 1] = ']';
     }
+}
+
+/* Most payloads have none, and need not be parsed. */
+static bool may_have_empty_object(struct text json)
+{
+    const char *at = json.data, *end = text_end(json);
+
+    while ((at = memchr(at, '{', (size_t)(end - at))) != NULL) {
+        while (++at < end && (unsigned char)*at <= ' ')
+            continue;
+        if (at < end && *at == '}')
+            return true;
+    }
+    return false;
 }
 
 struct text empty_lists_fix(const struct declaration_field *fields,
@@ -55,8 +74,7 @@ struct text empty_lists_fix(const struct declaration_field *fields,
 {
     struct fix fix = {json, arena, NULL};
 
-    if (count > 0 && json.len > 2 &&
-        memmem(json.data, json.len, "{}", 2) != NULL &&
+    if (count > 0 && json.len > 2 && may_have_empty_object(json) &&
         json_check(json, NULL, NULL) == STATUS_OK &&
         json_first(json).kind == JSON_OBJECT)
         visit_members(&fix, fields, count, json_first(json));

@@ -6,8 +6,12 @@
 #define HOST_MODEL_EMPTY_LISTS_H
 
 #include "base/arena.h"
+#include "base/json.h"
 #include "model/event_types.h"
 #include "store/topic/events/append.h"
+
+/** Whether a checked value is {}, with or without white space. */
+bool empty_lists_is_empty_object(struct json_value value);
 
 /** Returns `json`, or a copy in `arena` that has [] for each {} that these
  * fields declare as a list. */

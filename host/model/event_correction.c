@@ -23,20 +23,6 @@ event_correction_find(const struct event_types *types, struct text type,
                          : NULL;
 }
 
-static bool find_member(struct json_value object, struct text wanted,
-                        struct json_value *value)
-{
-    struct json_members members = json_members_of(object);
-    struct buffer scratch = BUFFER_EMPTY;
-    struct text name;
-    bool found = false;
-
-    while (!found && json_members_next(&members, &scratch, &name, value))
-        found = text_equal(name, wanted);
-    buffer_free(&scratch);
-    return found;
-}
-
 static void write_name(struct buffer *out, struct text name)
 {
     if (out->data[out->len - 1] != '{')
@@ -64,7 +50,7 @@ static void merge(struct json_value stored, struct json_value patch,
     buffer_append_char(out, '{');
     members = json_members_of(stored);
     while (json_members_next(&members, &scratch, &name, &value))
-        if (!find_member(patch, name, &other)) {
+        if (!json_find(patch, name, &other)) {
             write_name(out, name);
             buffer_append_text(out, value.raw);
         }
@@ -72,8 +58,7 @@ static void merge(struct json_value stored, struct json_value patch,
     while (json_members_next(&members, &scratch, &name, &value))
         if (value.kind != JSON_NULL) {
             write_name(out, name);
-            merge(find_member(stored, name, &other) ? other : empty, value,
-                  out);
+            merge(json_find(stored, name, &other) ? other : empty, value, out);
         }
     buffer_append_char(out, '}');
     buffer_free(&scratch);

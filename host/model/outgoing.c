@@ -2,7 +2,6 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
-#include "base/telemetry/traceparent.h"
 
 #include <string.h>
 
@@ -48,25 +47,29 @@ struct json_members outgoing_members(struct text metadata)
     return json_members_of(json_first(metadata));
 }
 
+/* The result is empty if the value is not a string. */
+static struct text string_of(struct json_value value, struct arena *arena)
+{
+    struct buffer decoded = BUFFER_EMPTY;
+    struct text text;
+
+    if (value.kind == JSON_STRING)
+        json_decode_string(value, &decoded);
+    text = arena_copy(arena, buffer_text(&decoded));
+    buffer_free(&decoded);
+    return text;
+}
+
 struct text outgoing_member(struct arena *arena, struct text json,
                             const char *name)
 {
-    struct buffer scratch = BUFFER_EMPTY;
-    struct json_members members = outgoing_members(json);
     struct json_value value;
-    struct text key, found = TEXT_NONE;
 
-    while (json_members_next(&members, &scratch, &key, &value)) {
-        if (value.kind == JSON_NULL || !text_equal(key, text_of(name)))
-            continue;
-        buffer_clear(&scratch);
-        if (value.kind == JSON_STRING)
-            json_decode_string(value, &scratch);
-        found = arena_copy(arena, buffer_text(&scratch));
-        break;
-    }
-    buffer_free(&scratch);
-    return found;
+    if (json.data == NULL || json_check(json, NULL, NULL) != STATUS_OK ||
+        !json_find(json_first(json), text_of(name), &value) ||
+        value.kind == JSON_NULL)
+        return TEXT_NONE;
+    return string_of(value, arena);
 }
 
 static struct text *context_field(struct outgoing_context *context,
@@ -94,11 +97,9 @@ struct outgoing_context outgoing_context(const struct message *cause,
 
         if (value.kind == JSON_NUMBER && text_equal(key, TEXT_LITERAL("hlc")))
             (void)json_decode_int64(value, &context.hlc);
-        if (value.kind != JSON_STRING || field == NULL || field->data != NULL)
-            continue;
-        buffer_clear(&scratch);
-        json_decode_string(value, &scratch);
-        *field = arena_copy(arena, buffer_text(&scratch));
+        if (field != NULL)
+            *field = value.kind == JSON_STRING ? string_of(value, arena)
+                                               : TEXT_NONE;
     }
     buffer_free(&scratch);
     /* Drop an invalid traceparent, so that the message is still published. */
@@ -109,10 +110,11 @@ struct outgoing_context outgoing_context(const struct message *cause,
     return context;
 }
 
-struct text outgoing_traceparent(const struct message *cause)
+struct text outgoing_traceparent(const struct message *cause,
+                                 char out[TRACEPARENT_SIZE])
 {
     return cause->span != NULL ? text_of(cause->span)
-                               : traceparent_get(cause->metadata);
+                               : traceparent_get(cause->metadata, out);
 }
 
 static void append_correlation(const struct message *cause, struct text stated,
@@ -169,9 +171,9 @@ struct text outgoing_chain(const struct message *cause,
                            struct arena *arena)
 {
     struct buffer correlation = BUFFER_EMPTY, out = BUFFER_EMPTY;
-    char id[UUID_TEXT_LEN + 1];
+    char id[UUID_TEXT_LEN + 1], parent[TRACEPARENT_SIZE];
     bool first = true;
-    struct text kept, traceparent = outgoing_traceparent(cause);
+    struct text kept, traceparent = outgoing_traceparent(cause, parent);
 
     outgoing_correlation(cause, &correlation);
     uuid_format(&cause->id, id);

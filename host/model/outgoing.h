@@ -10,6 +10,7 @@
 #include "base/buffer.h"
 #include "base/json.h"
 #include "base/status.h"
+#include "base/telemetry/traceparent.h"
 #include "base/uuid.h"
 #include "store/topic/events/append_job.h"
 #include "store/topic/message.h"
@@ -94,8 +95,10 @@ struct outgoing_context {
 struct outgoing_context outgoing_context(const struct message *cause,
                                          struct arena *arena);
 
-/** The valid trace context that a message passes on, or TEXT_NONE. */
-struct text outgoing_traceparent(const struct message *cause);
+/** The valid trace context that a message passes on, or TEXT_NONE. It may be
+ * in `out`. */
+struct text outgoing_traceparent(const struct message *cause,
+                                 char out[TRACEPARENT_SIZE]);
 
 /** The saga that publishes a message. */
 struct outgoing_saga {

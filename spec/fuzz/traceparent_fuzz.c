@@ -18,13 +18,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct buffer variable = BUFFER_EMPTY;
     struct text result = traceparent_set(input, parent, INT64_MAX, &arena);
     struct tracer_settings settings;
+    char text[TRACEPARENT_SIZE];
     struct diag diag;
 
     assert(traceparent_same_metadata(input, result));
     assert(result.data == input.data ||
-           text_equal(traceparent_get(result), parent));
+           text_equal(traceparent_get(result, text), parent));
     result = traceparent_set(TEXT_NONE, input, INT64_MAX, &arena);
-    assert(traceparent_valid(input) == (traceparent_get(result).data != NULL));
+    assert(traceparent_valid(input) ==
+           (traceparent_get(result, text).data != NULL));
     arena_free(&arena);
 
     /* putenv, because setenv keeps a copy of every value. */

@@ -18,7 +18,10 @@ bool traceparent_valid(struct text value)
         if (dash ? s[i] != '-' : !hex)
             return false;
     }
-    /* Versions after 00 may append fields. */
+    /* Versions after 00 may append fields, which are sent in a header. */
+    for (size_t i = TRACEPARENT_LEN; i < value.len; i++)
+        if ((unsigned char)s[i] < ' ' || s[i] == 0x7f)
+            return false;
     if (value.len > TRACEPARENT_LEN &&
         (memcmp(s, "00", 2) == 0 || s[TRACEPARENT_LEN] != '-'))
         return false;
@@ -39,23 +42,32 @@ static bool open_members(struct text metadata, struct json_members *members)
     return true;
 }
 
-struct text traceparent_get(struct text metadata)
+/* Most metadata has no traceparent, and need not be parsed. */
+static bool may_have_key(struct text metadata)
 {
-    struct buffer scratch = BUFFER_EMPTY;
-    struct text key, found = TEXT_NONE;
-    struct json_members members;
+    return metadata.len > 0 &&
+           (memmem(metadata.data, metadata.len, KEY, strlen(KEY)) != NULL ||
+            memchr(metadata.data, '\\', metadata.len) != NULL);
+}
+
+struct text traceparent_get(struct text metadata, char out[TRACEPARENT_SIZE])
+{
+    struct buffer decoded = BUFFER_EMPTY;
+    struct text found = TEXT_NONE;
     struct json_value value;
 
-    if (metadata.data == NULL ||
-        memmem(metadata.data, metadata.len, KEY, strlen(KEY)) == NULL ||
-        !open_members(metadata, &members))
+    if (!may_have_key(metadata) ||
+        json_check(metadata, NULL, NULL) != STATUS_OK ||
+        !json_find(json_first(metadata), TEXT_LITERAL(KEY), &value) ||
+        value.kind != JSON_STRING)
         return TEXT_NONE;
-    while (found.data == NULL &&
-           json_members_next(&members, &scratch, &key, &value))
-        if (value.kind == JSON_STRING && text_equal(key, TEXT_LITERAL(KEY)))
-            found = (struct text){value.raw.data + 1, value.raw.len - 2};
-    buffer_free(&scratch);
-    return traceparent_valid(found) ? found : TEXT_NONE;
+    json_decode_string(value, &decoded);
+    if (decoded.len < TRACEPARENT_SIZE &&
+        traceparent_valid(buffer_text(&decoded)))
+        found = (struct text){memcpy(out, decoded.data, decoded.len + 1),
+                              decoded.len};
+    buffer_free(&decoded);
+    return found;
 }
 
 /* Writes "{" and all members except the traceparent, each followed by a
@@ -98,10 +110,17 @@ struct text traceparent_set(struct text metadata, struct text value,
     return metadata;
 }
 
+static bool has_traceparent(struct text metadata)
+{
+    char text[TRACEPARENT_SIZE];
+
+    return traceparent_get(metadata, text).data != NULL;
+}
+
 struct text traceparent_default(struct text metadata, struct text value,
                                 int64_t limit, struct arena *arena)
 {
-    if (value.data == NULL || traceparent_get(metadata).data != NULL)
+    if (value.data == NULL || has_traceparent(metadata))
         return metadata;
     return traceparent_set(metadata, value, limit, arena);
 }
@@ -111,8 +130,7 @@ bool traceparent_same_metadata(struct text a, struct text b)
     struct buffer x = BUFFER_EMPTY, y = BUFFER_EMPTY;
     bool same = text_equal(a, b);
 
-    if (!same &&
-        (traceparent_get(a).data != NULL || traceparent_get(b).data != NULL))
+    if (!same && (has_traceparent(a) || has_traceparent(b)))
         same = traceparent_write_others(a, &x) &&
                traceparent_write_others(b, &y) &&
                text_equal(buffer_text(&x), buffer_text(&y));

@@ -15,11 +15,15 @@
 #define TRACEPARENT_TRACE 3
 #define TRACEPARENT_SPAN  36
 #define TRACEPARENT_FLAGS 53
+/* Later versions may append fields. The outbox stores 255 characters. */
+#define TRACEPARENT_SIZE 256
 
 bool traceparent_valid(struct text value);
 
-/** The valid traceparent within `metadata`, or TEXT_NONE. */
-struct text traceparent_get(struct text metadata);
+/** The valid traceparent within `metadata`, or TEXT_NONE. The result is in
+ * `out`. */
+struct text traceparent_get(struct text metadata, char out[TRACEPARENT_SIZE])
+    NONNULL(2);
 
 /** Returns the metadata with its traceparent set to `value`. Returns it
  * unchanged if the metadata or `value` is invalid, or if the result would

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "engine/batch/parked.h"
+#include "store/input/json_id.h"
 
 static bool has_scalar(struct json_value json, struct text value,
                        struct buffer *scratch)
@@ -9,11 +10,8 @@ static bool has_scalar(struct json_value json, struct text value,
     struct json_members members;
     struct json_value inner;
 
-    if (json.kind == JSON_STRING) {
-        buffer_clear(scratch);
-        json_decode_string(json, scratch);
-        return text_equal(buffer_text(scratch), value);
-    }
+    if (json.kind == JSON_STRING || json.kind == JSON_NUMBER)
+        return text_equal(json_id(json, scratch), value);
     if (json.kind != JSON_OBJECT && json.kind != JSON_ARRAY)
         return text_equal(json.raw, value);
     members = json_members_of(json);

@@ -12,13 +12,13 @@ static enum status apply_traced(struct consumer *c, const struct unit *unit,
     /* The message is modified in place, because appliers keep this pointer and
      * would not see a modified copy. */
     struct message *message = (struct message *)unit->message;
-    char id[UUID_TEXT_LEN + 1];
+    char id[UUID_TEXT_LEN + 1], parent[TRACEPARENT_SIZE];
     const char *error = NULL;
     struct span span;
     enum status status;
 
     if (span_continue(&span, c->env->telemetry.tracer, SPAN_CONSUMER,
-                      traceparent_get(message->metadata)))
+                      traceparent_get(message->metadata, parent)))
         message->span = span.traceparent;
     status = c->applier.ops->apply(c->applier.self, c->env->db, index, verdict,
                                    failure, diag);

@@ -2,6 +2,7 @@
 
 #include "driver/db/shape.h"
 #include "engine/rows/shadow.h"
+#include "model/outgoing.h"
 #include "model/typed/typed_store.h"
 #include "store/topic/event_page.h"
 #include "store/topic/events/event_stream.h"
@@ -438,14 +439,10 @@ struct message erasure_work_message(struct erasure_work *work,
 
 struct text erasure_work_cause(struct arena *arena, const struct message *event)
 {
-    struct text raw;
     struct uuid id;
 
-    if (event->metadata.data == NULL ||
-        !json_find_scalar(event->metadata, TEXT_LITERAL("causation_id"),
-                          &raw) ||
-        raw.len < 2 ||
-        !uuid_parse((struct text){raw.data + 1, raw.len - 2}, &id))
+    if (!uuid_parse(outgoing_member(arena, event->metadata, "causation_id"),
+                    &id))
         return TEXT_NONE;
     return typed_store_id(arena, &id);
 }

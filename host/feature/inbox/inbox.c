@@ -311,9 +311,10 @@ static void begin_spans(struct storing *s)
     for (size_t i = 0; i < s->batch->taken; i++) {
         struct inbox_item *item = &s->batch->items[i];
         struct text parent = item->attributes.traceparent;
+        char stated[TRACEPARENT_SIZE];
 
         if (parent.data == NULL)
-            parent = traceparent_get(item->event.metadata);
+            parent = traceparent_get(item->event.metadata, stated);
         if (span_begin(&s->spans[i], s->env->telemetry.tracer, SPAN_CONSUMER,
                        parent))
             item->event.metadata = traceparent_set(

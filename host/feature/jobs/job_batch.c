@@ -174,6 +174,7 @@ static enum status run_handler(struct pass *p, size_t i,
     const struct job_batch *batch = p->batch;
     struct message *message = (struct message *)p->units[i].message;
     struct task *task = p->tasks[i];
+    char parent[TRACEPARENT_SIZE];
     struct span span = {.tracer = NULL};
     struct meter *meter = db_meter(batch->env->db);
     enum meter_item phase;
@@ -181,7 +182,7 @@ static enum status run_handler(struct pass *p, size_t i,
 
     if (batch->tracer != NULL &&
         span_continue(&span, batch->tracer, SPAN_CONSUMER,
-                      traceparent_get(message->metadata)))
+                      traceparent_get(message->metadata, parent)))
         message->span = span.traceparent;
     listener_set_scope(batch->listener, begin_run(p, task));
     phase = meter_enter(meter, METER_LUA);

@@ -377,11 +377,13 @@ static enum status run_traced(struct dispatch *d, struct diag *diag)
     struct tracer *tracer = a->options.telemetry.tracer;
     struct aggregate_command *command;
     const char *error = NULL;
+    char parent[TRACEPARENT_SIZE];
     struct span span;
     enum status status;
 
-    if (tracer == NULL || !span_continue(&span, tracer, SPAN_INTERNAL,
-                                         traceparent_get(d->command->metadata)))
+    if (tracer == NULL ||
+        !span_continue(&span, tracer, SPAN_INTERNAL,
+                       traceparent_get(d->command->metadata, parent)))
         return run(d, diag);
     command = arena_alloc(&a->arena, sizeof(*command));
     *command = *d->command;

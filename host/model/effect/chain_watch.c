@@ -62,13 +62,14 @@ void chain_watch_see(struct chain_watch *watch, const char *consumer,
                      const struct message *cause)
 {
     const struct slot *slot;
-    struct text correlation;
+    struct json_value correlation;
 
     if (cause->metadata.data == NULL ||
-        !json_find_scalar(cause->metadata, TEXT_LITERAL("correlation_id"),
-                          &correlation))
+        json_check(cause->metadata, NULL, NULL) != STATUS_OK ||
+        !json_find(json_first(cause->metadata), TEXT_LITERAL("correlation_id"),
+                   &correlation))
         return;
-    slot = count(watch, hash_fnv1a64(correlation));
+    slot = count(watch, hash_fnv1a64(correlation.raw));
     if (slot == NULL || slot->count < slot->suspect_at || watch->suspects)
         return;
     watch->suspects = true;

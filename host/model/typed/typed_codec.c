@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "base/map.h"
+#include "model/empty_lists.h"
 #include "model/field_value.h"
 
 #include <inttypes.h>
@@ -219,7 +220,7 @@ static enum status encode_list(struct codec *c, const struct place *place,
     enum status status = STATUS_OK;
 
     /* An empty Lua table is encoded as {}. */
-    if (json.kind != JSON_ARRAY && !text_equal(json.raw, TEXT_LITERAL("{}")))
+    if (json.kind != JSON_ARRAY && !empty_lists_is_empty_object(json))
         return mismatch(c, place, "a list", json.raw);
     while (status == STATUS_OK && next < end) {
         struct json_value value;

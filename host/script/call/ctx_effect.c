@@ -62,8 +62,8 @@ static void complete_saga(const struct handler_call *call, lua_State *L,
 static void push_metadata(struct handler_code *code, lua_State *L, int options,
                           const char *method)
 {
-    char id[UUID_TEXT_LEN + 1];
-    struct text traceparent = outgoing_traceparent(code->call->message);
+    char id[UUID_TEXT_LEN + 1], parent[TRACEPARENT_SIZE];
+    struct text traceparent = outgoing_traceparent(code->call->message, parent);
     int given, copy;
 
     uuid_format(&code->call->message->id, id);

@@ -262,10 +262,11 @@ static void take_request(struct handler_code *code, lua_State *L,
                          struct http_request *request)
 {
     const struct http_options *options = http_client_options(client);
+    char parent[TRACEPARENT_SIZE];
     /* Use the message's traceparent instead of the current span, because a
      * suspended run does not export its span. */
     const struct text traceparent = traceparent_get(
-        code->call->message->metadata);
+        code->call->message->metadata, parent);
 
     request->url = push_url(code, L);
     take_headers(code, L, "headers", NULL, request);

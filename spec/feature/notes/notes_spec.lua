@@ -153,6 +153,12 @@ dialect.each(function(database)
       assert.equal(751, #app:events("--topic", "event-capture"))
     end)
 
+    it("is noted although its metadata has an escaped name and a 64-bit id", function()
+      declare(pass("Ping", "Ping", nil, [[metadata = { ['12"'] = 1234567890123456789LL }]]))
+      emit("Ping", 450)
+      assert.matches("has reached 300 hops", run())
+    end)
+
     it("is followed through jobs, commands and read models #slow", function()
       declare(WALLET .. TYPED .. [[
         m.listener "credit" { delivery = "deferred",

@@ -104,6 +104,20 @@ dialect.each(function(database)
       assert.same({ { A = "1 2 3", B = "4 5" }, {} }, { seen(), rig:waiting() })
     end)
 
+    it("lets a retried message take a number in another spelling before a later saga does", function()
+      local once = script {}:gsub("attempts = 1", "attempts = 3, jitter = 0")
+        :gsub("if p.take then", 'if p.hiccup and ctx.attempt == 1 then error "again" end\n  %0')
+      rig = kit.start(database, once)
+      rig.app:append { { type = "Order", payload = '{"order":"A","n":1,"take":70.0,"hiccup":true}' },
+        { type = "Order", payload = '{"order":"A","n":2,"drop":7e1}' },
+        { type = "Order", payload = '{"order":"B","n":3,"take":70}' } }
+      for _ = 1, 3 do
+        rig:run()
+        rig.host:advance "1h"
+      end
+      assert.same({ { A = "1 2", B = "3" }, {} }, { seen(), rig:waiting() })
+    end)
+
     for _, batch in ipairs { 1, 500 } do
       it("gives each user of a value the events of its turn, in batches of " .. batch, function()
         start { batch = batch }

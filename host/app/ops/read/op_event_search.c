@@ -2,8 +2,8 @@
 #include "app/ops/op_list.h"
 #include "app/ops/ops.h"
 #include "app/ops/read/op_events.h"
-#include "base/json.h"
 #include "base/sizes.h"
+#include "model/outgoing.h"
 
 /* Time limit of one search. Correlation ids, texts and times have no index, so
  * a long search returns early with a cursor. */
@@ -28,30 +28,15 @@ static const struct op_param params[] = {
 
 static bool correlates(const struct message *message, const char *id)
 {
-    struct buffer scratch = BUFFER_EMPTY;
+    struct arena scratch = ARENA_EMPTY;
     char own[UUID_TEXT_LEN + 1];
-    struct json_members members;
-    struct json_value value;
-    struct text key;
-    bool found = false;
+    bool found;
 
     uuid_format(&message->id, own);
-    if (strcmp(own, id) == 0)
-        return true;
-    if (message->metadata.data == NULL ||
-        json_check(message->metadata, NULL, NULL) != STATUS_OK ||
-        json_first(message->metadata).kind != JSON_OBJECT)
-        return false;
-    members = json_members_of(json_first(message->metadata));
-    while (!found && json_members_next(&members, &scratch, &key, &value)) {
-        if (value.kind != JSON_STRING ||
-            !text_equal(key, TEXT_LITERAL("correlation_id")))
-            continue;
-        buffer_clear(&scratch);
-        json_decode_string(value, &scratch);
-        found = text_equal(buffer_text(&scratch), text_of(id));
-    }
-    buffer_free(&scratch);
+    found = strcmp(own, id) == 0 ||
+            text_equal(outgoing_context(message, &scratch).correlation_id,
+                       text_of(id));
+    arena_free(&scratch);
     return found;
 }
 

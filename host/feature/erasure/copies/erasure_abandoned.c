@@ -44,10 +44,11 @@ static enum status take_row(void *arg, const struct erasure_row *read,
     const struct erasure_table *t = s->table;
     const struct text tag = erasure_tables_tag(read, work->subject);
     const bool typed = t->layout->kind > KIND_MODEL;
+    struct arena scratch = ARENA_EMPTY;
+    const struct text cause = erasure_tables_cause(read, &scratch);
     const bool outweighed =
-        erasure_work_is_number(read->roles[ROLE_KEY]) &&
-        erasure_tables_cause(read).data != NULL &&
-        erasure_origins_of(work, TEXT_NONE, erasure_tables_cause(read)) == 0 &&
+        erasure_work_is_number(read->roles[ROLE_KEY]) && cause.data != NULL &&
+        erasure_origins_of(work, TEXT_NONE, cause) == 0 &&
         erasure_origins_of_sender(work, read->roles[ROLE_METADATA]).origin == 0;
     struct row row = {*read, event_rewrite_is_subject(work->subject, tag)};
 
@@ -55,10 +56,10 @@ static enum status take_row(void *arg, const struct erasure_row *read,
     if (tag.data == NULL || erased_values_any(work->values, tag))
         row.own |= (erasure_work_owns(work, read->roles[ROLE_KEY]) &&
                     !outweighed) ||
-                   (typed &&
-                    erasure_work_owns(work, erasure_tables_cause(read))) ||
+                   (typed && erasure_work_owns(work, cause)) ||
                    (!typed && is_sole(s, read->roles[ROLE_KEY]));
     row.own |= typed && erasure_work_owns(work, read->roles[ROLE_ID]);
+    arena_free(&scratch);
     if (!row.own &&
         !erasure_owners_named(work, read->roles[ROLE_PAYLOAD]).subject)
         return STATUS_OK;

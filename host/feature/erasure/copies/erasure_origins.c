@@ -258,12 +258,13 @@ unsigned erasure_origins_of(const struct erasure_work *work,
 
 static bool read_member(struct text json, const char *name, struct buffer *out)
 {
-    struct text raw;
+    struct json_value value;
 
-    if (json.len == 0 || !json_find_scalar(json, text_of(name), &raw) ||
-        raw.data[0] != '"')
+    if (json.len == 0 || json_check(json, NULL, NULL) != STATUS_OK ||
+        !json_find(json_first(json), text_of(name), &value) ||
+        value.kind != JSON_STRING)
         return false;
-    json_decode_string(json_first(raw), out);
+    json_decode_string(value, out);
     return true;
 }
 

@@ -1,19 +1,13 @@
 #include "feature/erasure/copies/erasure_owners.h"
 
 #include "feature/erasure/events/json_splice.h"
+#include "store/input/json_id.h"
 
 static bool is_json(struct text text)
 {
     struct diag ignored;
 
     return text.len > 0 && json_check(text, NULL, &ignored) == STATUS_OK;
-}
-
-static struct text unquoted(struct text raw)
-{
-    return raw.len >= 2 && raw.data[0] == '"'
-               ? (struct text){raw.data + 1, raw.len - 2}
-               : raw;
 }
 
 void erasure_owners_ids(const struct erasure_subject *subject, struct text name,
@@ -30,25 +24,37 @@ void erasure_owners_ids(const struct erasure_subject *subject, struct text name,
     while (json_members_next(&members, &scratch, &name, &part)) {
         const bool tagged = text_equal(name, subject->tag);
 
-        buffer_clear(&id);
-        if (part.kind == JSON_STRING)
-            json_decode_string(part, &id);
-        else if (part.kind == JSON_NUMBER && tagged) /* others are amounts */
-            buffer_append_text(&id, part.raw);
-        if (id.len > 0)
+        /* Other numbers are amounts. */
+        if ((tagged || part.kind == JSON_STRING) && json_id(part, &id).len > 0)
             fn(arg, buffer_text(&id), tagged);
     }
     buffer_free(&scratch);
     buffer_free(&id);
 }
 
+static bool is_subject(const struct erasure_subject *subject,
+                       struct json_value value)
+{
+    struct buffer id = BUFFER_EMPTY;
+    const bool equal = event_rewrite_is_subject(subject, json_id(value, &id));
+
+    buffer_free(&id);
+    return equal;
+}
+
+/* Finds a member that is no object or array. */
+static bool find_scalar(struct json_value object, struct text name,
+                        struct json_value *value)
+{
+    return json_find(object, name, value) && value->kind != JSON_OBJECT &&
+           value->kind != JSON_ARRAY;
+}
+
 static void find_member(void *arg, struct text name, struct json_value part)
 {
     struct erasure_peers *peers = arg;
 
-    if (part.kind == JSON_STRING &&
-        event_rewrite_is_subject(
-            peers->subject, (struct text){part.raw.data + 1, part.raw.len - 2}))
+    if (part.kind == JSON_STRING && is_subject(peers->subject, part))
         peers->member = arena_copy(peers->arena, name);
 }
 
@@ -77,12 +83,11 @@ struct erasure_peers erasure_owners_peers(const struct erasure_subject *subject,
 bool erasure_owners_is_peer(const struct erasure_peers *peers,
                             struct json_value part)
 {
-    struct text id;
+    struct json_value id;
 
     if (peers->keyed)
         return part.kind == peers->kind;
-    return peers->member.data != NULL && part.kind == JSON_OBJECT &&
-           json_find_scalar(part.raw, peers->member, &id);
+    return peers->member.data != NULL && find_scalar(part, peers->member, &id);
 }
 
 /* --- walking -------------------------------------------------------------- */
@@ -176,38 +181,40 @@ void erasure_owners_walk(const struct erasure_work *work, struct text text,
 
 struct naming {
     const struct erasure_work *work;
+    bool json;
     struct erasure_named named;
 };
 
 static void name_part(void *arg, const struct erasure_part *part)
 {
     struct naming *n = arg;
-    const bool is_id = event_rewrite_is_subject(n->work->subject,
-                                                unquoted(part->text));
+    struct buffer scratch = BUFFER_EMPTY;
+    const struct text id = part->is_name || !n->json
+                               ? part->text
+                               : json_id(json_first(part->text), &scratch);
+    const bool is_id = event_rewrite_is_subject(n->work->subject, id);
 
     /* A number without the tag's name is an amount. */
     n->named.subject |= is_id && (part->is_name || part->text.data[0] == '"' ||
                                   part->subject ||
                                   strspn(n->work->subject->value.data,
-                                         "0123456789") < part->text.len);
-    n->named.surely |= is_id &&
-                       (!erasure_work_is_number(unquoted(part->text)) ||
-                        text_equal(part->name, n->work->subject->tag));
+                                         "0123456789") < id.len);
+    n->named.surely |= is_id && (!erasure_work_is_number(id) ||
+                                 text_equal(part->name, n->work->subject->tag));
     n->named.others |= part->other;
+    buffer_free(&scratch);
 }
 
 struct erasure_named erasure_owners_named(const struct erasure_work *work,
                                           struct text text)
 {
-    struct naming n = {.work = work};
-    struct text id;
+    struct naming n = {.work = work, .json = is_json(text)};
+    struct json_value id;
 
-    if (is_json(text) && json_find_scalar(text, work->subject->tag, &id)) {
-        n.named.as_whole = event_rewrite_is_subject(work->subject,
-                                                    unquoted(id));
-        n.named.others = !n.named.as_whole &&
-                         !text_equal(id, TEXT_LITERAL("null")) &&
-                         !erased_values_any(work->values, id);
+    if (n.json && find_scalar(json_first(text), work->subject->tag, &id)) {
+        n.named.as_whole = is_subject(work->subject, id);
+        n.named.others = !n.named.as_whole && id.kind != JSON_NULL &&
+                         !erased_values_any(work->values, id.raw);
     }
     erasure_owners_walk(work, text, false, name_part, &n);
     return n.named;

@@ -2,6 +2,7 @@
 
 #include "app/deploy/facts/manifest.h"
 #include "app/typed_events.h"
+#include "model/outgoing.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
 #include "store/schema/rights.h"
@@ -468,15 +469,13 @@ struct text erasure_tables_tag(const struct erasure_row *row,
     return TEXT_NONE;
 }
 
-struct text erasure_tables_cause(const struct erasure_row *row)
+struct text erasure_tables_cause(const struct erasure_row *row,
+                                 struct arena *arena)
 {
-    struct text id = TEXT_NONE;
+    struct text id;
 
-    if (row->roles[ROLE_CAUSE].data != NULL ||
-        row->roles[ROLE_METADATA].data == NULL ||
-        !json_find_scalar(row->roles[ROLE_METADATA],
-                          TEXT_LITERAL("causation_id"), &id) ||
-        id.len != UUID_TEXT_LEN + 2)
+    if (row->roles[ROLE_CAUSE].data != NULL)
         return row->roles[ROLE_CAUSE];
-    return (struct text){id.data + 1, UUID_TEXT_LEN};
+    id = outgoing_member(arena, row->roles[ROLE_METADATA], "causation_id");
+    return id.len == UUID_TEXT_LEN ? id : TEXT_NONE;
 }

@@ -108,7 +108,8 @@ bool erasure_tables_holds(const struct erasure_row *row,
 struct text erasure_tables_tag(const struct erasure_row *row,
                                const struct erasure_subject *subject);
 
-/** The id of the event that has caused the row. */
-struct text erasure_tables_cause(const struct erasure_row *row);
+/** The id of the event that has caused the row. It may be in `arena`. */
+struct text erasure_tables_cause(const struct erasure_row *row,
+                                 struct arena *arena);
 
 #endif

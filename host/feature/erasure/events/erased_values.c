@@ -3,6 +3,7 @@
 #include "base/uuid.h"
 #include "feature/erasure/events/folded_text.h"
 #include "feature/erasure/events/json_splice.h"
+#include "store/input/json_id.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -163,9 +164,17 @@ static struct text inside(struct json_value value)
 
 static void add_leaf(void *arg, struct json_value leaf)
 {
+    struct buffer digits = BUFFER_EMPTY;
+
     if (leaf.kind == JSON_STRING ||
         (leaf.kind == JSON_NUMBER && leaf.raw.len >= ERASED_DISTINCTIVE))
         erased_values_add(arg, inside(leaf));
+    /* A handler's copy of 1.234567e6 is 1234567. */
+    if (leaf.kind == JSON_NUMBER &&
+        !text_equal(json_id(leaf, &digits), leaf.raw) &&
+        digits.len >= ERASED_DISTINCTIVE)
+        erased_values_add(arg, buffer_text(&digits));
+    buffer_free(&digits);
 }
 
 void erased_values_add_json(struct erased_values *values,

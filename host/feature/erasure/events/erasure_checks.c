@@ -3,6 +3,7 @@
 #include "app/deploy/facts/manifest.h"
 #include "feature/erasure/events/erasure_due.h"
 #include "feature/erasure/events/json_splice.h"
+#include "store/input/json_id.h"
 
 struct presence {
     bool named, filled;
@@ -113,13 +114,9 @@ static void take_person(void *arg, struct json_value value)
 {
     struct buffer id = BUFFER_EMPTY;
 
-    if (value.kind == JSON_STRING)
-        json_decode_string(value, &id);
-    else if (value.kind == JSON_NUMBER)
-        buffer_append_text(&id, value.raw);
-    else if (value.kind == JSON_ARRAY)
+    if (value.kind == JSON_ARRAY)
         json_splice_children(value, take_person, arg);
-    visit(arg, buffer_text(&id));
+    visit(arg, json_id(value, &id));
     buffer_free(&id);
 }
 

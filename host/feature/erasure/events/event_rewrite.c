@@ -3,6 +3,7 @@
 #include "feature/erasure/events/json_splice.h"
 #include "model/event_correction.h"
 #include "model/tags/tag_values.h"
+#include "store/input/json_id.h"
 
 #include <ctype.h>
 #include <strings.h>
@@ -98,12 +99,8 @@ static void match_leaf(void *arg, struct json_value leaf)
     struct matching *m = arg;
     struct buffer text = BUFFER_EMPTY;
 
-    if (leaf.kind == JSON_STRING)
-        json_decode_string(leaf, &text);
-    else if (leaf.kind == JSON_NUMBER)
-        buffer_append_text(&text, leaf.raw);
     m->named |= leaf.kind != JSON_NULL;
-    m->found |= event_rewrite_is_subject(m->subject, buffer_text(&text));
+    m->found |= event_rewrite_is_subject(m->subject, json_id(leaf, &text));
     buffer_free(&text);
 }
 

@@ -6,6 +6,7 @@
 #include "base/memory.h"
 #include "feature/erasure/events/erasure_search.h"
 #include "feature/erasure/models/erasure_sides.h"
+#include "store/input/json_id.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -63,19 +64,23 @@ static void note_person(const struct erasure_work *work,
 {
     const struct event_type *type = event_types_find(
         script_event_types(work->app->script), message->type);
+    struct buffer scratch = BUFFER_EMPTY;
     struct text id = message->key;
+    struct json_value value;
     bool added;
 
     if (type == NULL || !erasure_work_erases(work, type))
         return;
     if (!type->personal->stream) {
-        if (!json_find_scalar(message->payload, type->personal->member, &id))
+        if (json_check(message->payload, NULL, NULL) != STATUS_OK ||
+            !json_find(json_first(message->payload), type->personal->member,
+                       &value))
             return;
-        if (id.data[0] == '"')
-            id = (struct text){id.data + 1, id.len - 2};
+        id = json_id(value, &scratch);
     }
     if (id.len > 0 && map_get(&merge->people, id) == MAP_ABSENT)
         (void)map_put(&merge->people, arena_copy(merge->arena, id), 0, &added);
+    buffer_free(&scratch);
 }
 
 /* Notes what the row has received besides the subject's erased values. Returns

@@ -1,6 +1,7 @@
 #include "feature/erasure/verify/erasure_evidence.h"
 
 #include "feature/erasure/events/json_splice.h"
+#include "store/input/json_id.h"
 
 #define CERTAIN 3 /* outweighs the numbers of an id and a key together */
 
@@ -74,11 +75,7 @@ static void add_scalar(void *arg, struct text name, struct json_value value)
     struct scale *s = arg;
     struct buffer text = BUFFER_EMPTY;
 
-    if (value.kind == JSON_STRING)
-        json_decode_string(value, &text);
-    else if (value.kind == JSON_NUMBER)
-        buffer_append_text(&text, value.raw);
-    add_text(s, buffer_text(&text),
+    add_text(s, json_id(value, &text),
              text_equal(name, s->evidence->work->subject->tag));
     buffer_free(&text);
 }

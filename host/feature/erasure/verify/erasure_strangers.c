@@ -170,9 +170,9 @@ enum erasure_verdict erasure_strangers_judge(const struct erasure_work *work,
     enum erasure_verdict verdict;
 
     erasure_strangers_people(work, row, take_person, &people);
-    *clues = (struct erasure_clues){row->roles[ROLE_STREAM],
-                                    row->roles[ROLE_KEY],
-                                    erasure_tables_cause(row), people.other};
+    *clues = (struct erasure_clues){
+        row->roles[ROLE_STREAM], row->roles[ROLE_KEY],
+        erasure_tables_cause(row, arena), people.other};
     if (erased_values_equal(work->values, clues->person))
         clues->person = TEXT_NONE; /* a name */
     if (erasure_strangers_event(row, arena, &event)) {
