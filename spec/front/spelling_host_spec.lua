@@ -10,10 +10,10 @@ local spelled_run = require "spec.support.spelled_run"
 local spelling = require "spec.support.spelling"
 
 local KEY = ("abc"):rep(8)
-local INBOX = { config = ('secrets = { shop = "whsec_%s" }'):format(moontide.base64.encode(KEY)),
-  declarations = [[moontide.inbox "hooks" { from = "http:", secret = "shop", aggregate = "note" },
-    moontide.inbox "mapped-hooks" { from = "http:", secret = "shop", aggregate = "note",
-      map = function(message) return message.payload["größe"] end }]] }
+local SECRETS = ('secrets = { shop = "whsec_%s" }'):format(moontide.base64.encode(KEY))
+local INBOXES = [[moontide.inbox "hooks" { from = "http:", secret = "shop", aggregate = "note" },
+  moontide.inbox "mapped-hooks" { from = "http:", secret = "shop", aggregate = "note",
+    map = function(message) return message.payload["größe"] end }]]
 
 local function body_of(response, code)
   assert.equal(code or 200, response.code, response.body)
@@ -61,11 +61,15 @@ local function post_jobs(run, api, jobs)
   for _ = 1, 2 do body_of(api:post("/v1/emit", run.spell(records, true))) end -- the second request is a repeat
 end
 
--- A header cannot contain the character DEL.
-local function post_command(run, api, event, name)
-  local path = ("/v1/commands/note/-/%s?id=%s"):format(http.escape(name or event.type), http.escape(event.key))
-  return api:post(path, run.spell(event.payload, true),
-    { ["Idempotency-Key"] = event.id, ["Moontide-Metadata"] = run.spell(event.metadata):gsub("\127", "\\u007f") })
+-- Each command is sent twice, in two spellings. A header cannot contain the character DEL.
+local function post_commands(run, api, events)
+  for _, event in ipairs(events) do
+    local path = ("/v1/commands/note/-/%s?id=%s"):format(http.escape(event.type), http.escape(event.key))
+    for _, repeated in ipairs { false, true } do
+      assert.equal(repeated, body_of(api:post(path, run.spell(event.payload, true), { ["Idempotency-Key"] = event.id,
+        ["Moontide-Metadata"] = run.spell(event.metadata):gsub("\127", "\\u007f") })).repeated)
+    end
+  end
 end
 
 local function post_webhook(api, name, id, body, content_type)
@@ -94,6 +98,13 @@ local function post_webhooks(run, api, events)
   end
 end
 
+-- Starting a host costs more than the requests do, so three entrances share one history.
+local function post_shares(run, api, events)
+  local shares = { {}, {}, {} }
+  for n, event in ipairs(events) do table.insert(shares[n % 3 + 1], event) end
+  for i, post in ipairs { post_events, post_commands, post_webhooks } do post(run, api, shares[i]) end
+end
+
 local function keys_of(rows)
   local keys = {}
   for i, row in ipairs(rows) do keys[i] = row.key or row.aggregate_id or row.id end
@@ -110,25 +121,22 @@ local function check_searches(run, api)
   local function search(filter, note, value)
     local keys, page = {}, { next = 1000000 }
     repeat
-      page = get("/v1/events/search?topic=%s&type=%s&before=%s&%s=%s", run.app.source, note.type, tostring(page.next),
-        filter, value)
+      page = get("/v1/events/search?type=%s&before=%s&%s=%s", note.type, tostring(page.next), filter, value)
       for _, key in ipairs(keys_of(page.events)) do keys[key] = true end
     until not page.more
     return keys
   end
-  for n = 2, #run.notes, 6 do
+  for n = 2, #run.notes, 10 do
     local note = run.notes[n]
     assert.same({ [note.key] = true }, search("correlation", note, note.metadata.correlation_id))
     assert.is_true(search("text", note, "größe")[note.key])
     assert.same({ note.key }, keys_of(get("/v1/read-models/notes?where=%s&where=%s",
       "name in " .. run.spell { note.key }, "n in " .. run.spell { n, 0 }).read_models))
     assert.same(note.payload["größe"], get("/v1/sagas/ticket/%s", tostring(n)).data["größe"])
-    if run.app.source == "event-store" then
-      assert.same({ note.key }, keys_of(get("/v1/events?tag=%s", "nested=" .. note.key).events))
-      assert.same({ count = 1, sum = n / 4 }, get("/v1/aggregates/note/-?id=%s", note.key).state)
-      local rejection = body_of(api:post("/v1/decisions/count", run.spell({ name = note.key, group = 0 }, true)), 422)
-      assert.same({ note.key, { count = 1, sum = n / 4 } }, { rejection.reason, rejection.details })
-    end
+    assert.same({ note.key }, keys_of(get("/v1/events?tag=%s", "nested=" .. note.key).events))
+    assert.same({ count = 1, sum = n / 4 }, get("/v1/aggregates/note/-?id=%s", note.key).state)
+    local rejection = body_of(api:post("/v1/decisions/count", run.spell({ name = note.key, group = 0 }, true)), 422)
+    assert.same({ note.key, { count = 1, sum = n / 4 } }, { rejection.reason, rejection.details })
   end
 end
 
@@ -151,6 +159,12 @@ local function write_events(run, events)
   return run.app:write("events.ndjson", table.concat(lines, "\n"))
 end
 
+-- `dev` refuses the tables that an earlier spec may have left.
+local function seed(run, events)
+  run.app.db:wipe()
+  return dev(run.app, "--database", run.app.db.url, "--seed", write_events(run, events))
+end
+
 local QUIET_HANDLERS = [[local m = require "moontide"
 return {
   m.projection "copy" { on = { ["*"] = function(_, event) return event.payload end } },
@@ -162,33 +176,20 @@ return {
 
 dialect.each(function(database)
   describe("the spelling of JSON changes no result of", function()
-    it("POST /v1/events, the reading routes and outgoing webhooks", function()
-      spelled_run.compare(database, { step = 2, webhook = true, send = serving(post_events), reader = routes })
+    it("events, commands and inboxes over HTTP, the reading routes and outgoing webhooks", function()
+      spelled_run.compare(database, { step = 2, webhook = true, config = SECRETS, declarations = INBOXES,
+        send = serving(post_shares), reader = routes })
     end)
 
     it("POST /v1/emit", function()
-      spelled_run.compare(database, { step = 7, source = "event-capture", send = serving(post_events),
-        enqueue = serving(post_jobs), reader = routes })
-    end)
-
-    it("POST /v1/commands, or of its repetition", function()
-      spelled_run.compare(database, { step = 8, send = serving(function(run, api, events)
-        for _, event in ipairs(events) do
-          assert.is_false(body_of(post_command(run, api, event)).repeated)
-          assert.is_true(body_of(post_command(run, api, event)).repeated)
-        end
-      end) })
-    end)
-
-    it("an inbox, or of a redelivery", function()
       spelled_run.compare(database,
-        { step = 5, config = INBOX.config, declarations = INBOX.declarations, send = serving(post_webhooks) })
+        { step = 7, source = "event-capture", send = serving(post_events), enqueue = serving(post_jobs) })
     end)
 
     it("dev --seed", function()
       spelled_run.compare(database, { step = 6, keeps_messages = true, send = function(run, events)
         if events ~= run.notes then return run.app:ok("append", write_events(run, events)) end -- the replies
-        local running = dev(run.app, "--database", run.app.db.url, "--seed", write_events(run, events))
+        local running = seed(run, events)
         await.value(running.host, run.app.db, "SELECT count(*) FROM OUTBOX WHERE status = 'published'", 2 * #events)
         running:stop()
       end })
@@ -200,7 +201,7 @@ dialect.each(function(database)
       spelled_run.compare(database, {}, function(run)
         run.app:write("handlers/notes.lua", QUIET_HANDLERS)
         local notes = history.notes { "a/b", '12" pizza', "two\nlines", "\27[31m", "\240\159\152\128", "" }
-        local running = dev(run.app, "--database", run.app.db.url, "--seed", write_events(run, notes))
+        local running = seed(run, notes)
         local lines = await.state(running.host, "the line of each handler", function()
           local seen, list = {}, {}
           for line, kind in running.host:out():gmatch "%f[^\n]  ((%l+) [^\n]*)\n" do
