@@ -5,6 +5,7 @@ from typing import Literal
 
 from consumers import Consumer
 from jobs import Options
+from wording import Wording
 
 
 @dataclasses.dataclass(frozen=True)
@@ -52,6 +53,7 @@ class Case:
     name: str
     consumers: tuple[Consumer, ...]
     actions: tuple[Action, ...]
+    wording: Wording = Wording()
 
     def is_valid(self) -> bool:
         names = {consumer.name for consumer in self.consumers}

@@ -8,10 +8,10 @@ from facts import Facts, Undefined
 from operations import Operation, block
 from sagas import Saga, SagaModel
 from state import Call, Data, Failure, Message, World
+from wording import ALIAS_PREFIX as PREFIX
 
 # The association with each name, by the kind of the events that it receives.
 NAMES = {3: "a", 4: "b"}
-PREFIX = "association:"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -22,10 +22,12 @@ class Associate(Operation):
     holds: bool
 
     def run(self, call: Call) -> None:
-        call.data.alias_changes.append((f"{self.name}={call.message.value}", self.holds))
+        call.data.alias_changes.append(
+            (f"{self.name}={call.world.words.aliases[call.message.value]}", self.holds))
 
     def lua(self) -> str:
-        return f'saga:{"associate" if self.holds else "dissociate"}("{self.name}", value)'
+        method = "associate" if self.holds else "dissociate"
+        return f'saga:{method}("{self.name}", WORDS.aliases[value + 1])'
 
     def failure_classes(self) -> tuple[str, ...]:
         return ("unique",)
@@ -44,7 +46,7 @@ class AssociatingSaga(Saga):
         for kind, name in NAMES.items():
             events = f'"{self.source}.{kind}"' if kind in handled else ""
             unknown = "ignore" if name in self.ignoring else "wait"
-            lines.append(f'{name} = {{ value = moontide.by "value", events = {{ {events} }}, '
+            lines.append(f'{name} = {{ value = moontide.by "alias", events = {{ {events} }}, '
                          f'unknown = "{unknown}" }},')
         return [*super().saga_options(), block("associations = {", lines, "},")]
 
@@ -58,7 +60,13 @@ class Owner:
 
 def alias_of(event: Event) -> str | None:
     name = NAMES.get(event.message.kind)
-    return name and f"{name}={event.message.value}"
+    return name and f"{name}={event.payload['alias']}"
+
+
+def mentions(event: Event, value: str) -> bool:
+    scalars = [scalar for member in event.payload.values()
+               for scalar in (member.values() if isinstance(member, dict) else [member])]
+    return value in (event.stream, *map(str, scalars))
 
 
 class AssociationModel(SagaModel):
@@ -90,13 +98,12 @@ class AssociationModel(SagaModel):
         """Whether another saga's undelivered event may be the first to associate the value."""
         parked = [entry.position for entry in self.entries if entry.key == PREFIX + alias]
         before = min(self.current, max(parked, default=0)) if self.is_awaited(alias) else 0
-        value = int(alias.partition("=")[2])
         dead = {entry.key for entry in self.entries if entry.status == "DEAD_LETTER_KEY"}
         return self.may_yield and any(
             other.position < (self.current if other.status in ("FAILED", "WAITING")
                               and other.key not in dead else before)
             and other.key != key and not other.key.startswith(PREFIX)
-            and value in (other.event.message.number, other.event.message.value)
+            and mentions(other.event, alias.partition("=")[2])
             for other in self.entries)
 
     def begin_again(self, key: str, message: Message, attempt: int) -> None:
@@ -168,12 +175,12 @@ class AssociationModel(SagaModel):
         super().keep(key, data)
         for entry in self.entries:
             owner = changed.get(entry.key.removeprefix(PREFIX))
-            if owner and owner.since <= entry.position:
+            if owner and entry.key.startswith(PREFIX) and owner.since <= entry.position:
                 self.move(entry, key)
 
     def predict(self, facts: Facts) -> None:
         super().predict(facts)
-        for name in [name for name in facts if name[0] == self.name and PREFIX in name[2]]:
+        for name in [name for name in facts if name[0] == self.name and name[2].startswith(PREFIX)]:
             del facts[name]
         for entry in self.entries:
             if entry.key.startswith(PREFIX):

@@ -2,10 +2,11 @@
 -- Usage: moontide lua backlogs_driver.lua FOLDER
 local moontide = require "moontide"
 local testing = require "moontide.testing"
+local spelling = dofile((arg[0]:gsub("[^/]*$", "spelling.lua", 1)))
 
 local folder, json = arg[1], moontide.json
 local plan = json.decode(assert(io.open(folder .. "/plan.json")):read "*a")
-local host = testing.host { app = folder, database = testing.database() }
+local host = spelling.install(testing.host { app = folder, database = testing.database() })
 local projections = { "items", "families", "spread" }
 local steps = {}
 
@@ -135,6 +136,9 @@ function steps.deadlines(events)
   end
   return seen
 end
+
+---@return table[]
+function steps.changes() return spelling.changes(host) end
 
 host:query "CREATE TABLE gate (n INTEGER PRIMARY KEY)"
 run()

@@ -2,17 +2,20 @@
 
 import dataclasses
 import json
+import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 import effects
 import statements
-from facts import Facts, OneOf, Tables, add
+from facts import Facts, OneOf, Tables, add, case_of
 from operations import Body, block, flatten, literal, run_all
 from state import Call, Data, Failure, Message, Table, World
+from wording import ERROR_COMPARED, VALUES, Words
 
 # One step of driver.lua: its name and its arguments.
 Step = list[Any]
+PLANNED = re.compile(r"error: handlers/lib/support\.lua:\d+: ")
 
 
 class Event(NamedTuple):
@@ -21,6 +24,7 @@ class Event(NamedTuple):
     source: str
     stream: str
     message: Message
+    payload: dict[str, Any]
     first: str = ""  # two members of the payload that can serve as keys
     second: str = ""
 
@@ -77,6 +81,7 @@ class Consumer:
 
     def script(self, version: int) -> str:
         head = ('local moontide = require "moontide"\nlocal support = require "lib.support"\n'
+                f'local WORDS = require "lib.{case_of(self.name)}"\n'
                 f'local NAME, TABLE, VERSION = "{self.name}", "{self.name}_rows", {version}\n')
         parts = self.declarations(version) + effects.declarations(self.operations())
         return head + block("return {", [part + "," for part in parts], "}\n")
@@ -101,7 +106,8 @@ class Consumer:
 
     def observed(self, tables: Tables, facts: Facts) -> None:
         for row in tables.get(f"{self.name} rows", []):
-            add(facts, (self.name, "rows", row["k"]), [row["slot"], row["amount"], row.get("tag")])
+            add(facts, (self.name, "rows", row["k"]),
+                [row["slot"], row["amount"], row.get("tag"), row.get("label")])
         for row in tables.get(f"{self.name} notes", []):
             add(facts, (self.name, "notes", row["k"]), json.loads(row["note"]))
 
@@ -148,25 +154,39 @@ class Model:
         """Runs a handler on a copy of the data, and returns the copy with the new notes."""
         call = Call(self.world, self.consumer.table, key, message, attempt, data.copy(),
                     [message.number, attempt, self.world.version])
+        call.notes += call.content()
         run_all(body, call)
         call.data.notes.append(call.notes)
         return call.data
 
     def predict(self, facts: Facts) -> None:
+        words = self.world.words
         for key, data in self.data.items():
             rows = [[slot, *row] for slot, row in sorted(data.rows.items())]
             facts[self.name, "rows", key] = rows
-            facts[self.name, "emitted", key] = [list(message) for message in data.emitted]
+            facts[self.name, "emitted", key] = [
+                [*message, *words.content(message.value), words.data[message.value]]
+                for message in data.emitted]
             facts[self.name, "published", key] = list(data.published)
-            facts[self.name, "total", key] = list(data.totals)
-            facts[self.name, "decided", key] = list(data.decided)
+            facts[self.name, "total", key] = [[total, words.rejections[key]]
+                                              for total in data.totals]
+            facts[self.name, "decided", key] = [[total, words.rejections[key]]
+                                                for total in data.decided]
             if self.consumer.keeps_notes:
                 facts[self.name, "notes", key] = list(data.notes)
         if tally := sum(data.tally for data in self.data.values()):
-            facts[self.name, "rows", statements.TALLY_KEY] = [[0, tally, None]]
+            facts[self.name, "rows", statements.TALLY_KEY] = [[0, tally, None, None]]
 
 
-def class_of(failure: Failure, body: Body) -> OneOf:
+def reasons(failure: Failure, body: Body, words: Words) -> OneOf:
     """A handler can fail in another way before its refused statement is sent."""
+    if failure.kind not in ("sql", "unique"):
+        return OneOf((failure.reason,))
     later = [kind for operation in flatten(body) for kind in operation.failure_classes()]
-    return OneOf((failure.kind, *(later if failure.kind in ("sql", "unique") else ())))
+    return OneOf((failure.kind, *later, *map(words.error, VALUES if "error" in later else ())))
+
+
+def reason_of(stored: str) -> str:
+    """Returns the class of a failure, and the text if the error was planned."""
+    planned = PLANNED.match(stored)
+    return "error: " + stored[planned.end():][:ERROR_COMPARED] if planned else stored.split(":")[0]

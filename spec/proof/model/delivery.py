@@ -3,7 +3,7 @@
 import dataclasses
 from typing import Literal
 
-from consumers import Consumer, Event, Model, Step, class_of
+from consumers import Consumer, Event, Model, Step, reasons
 from facts import Facts, OneOf, add, case_of
 from operations import block, handler
 from state import Data, Failure, Message, World
@@ -13,11 +13,11 @@ Policy = Literal["halt", "dead_letter_key", "dead_letter", "skip"]
 
 KEY_FUNCTIONS: dict[KeyRule, str] = {
     "stream": "function(event) return event.key end",
-    "first": 'moontide.by "first"',
-    "both": "function(event) return event.payload.first, event.payload.second end",
-    "some": "function(event) return event.payload.value > 0 and event.payload.first or nil end",
-    "by_first": 'moontide.by_first "first"',
-    "one": 'function() return "k0" end',
+    "first": "moontide.by(WORDS.first)",
+    "both": "function(e) return e.payload[WORDS.first], e.payload[WORDS.second] end",
+    "some": "function(e) return e.payload.value > 0 and e.payload[WORDS.first] or nil end",
+    "by_first": "moontide.by_first(WORDS.first)",
+    "one": "function() return WORDS.k0 end",
 }
 FAILED = ("FAILED", "HALTED", "DEAD_LETTER", "DEAD_LETTER_KEY")
 
@@ -87,9 +87,9 @@ class ReaderModel(Model):
         opening = next(other for other in self.topic if other.stream == event.stream)
         keys: dict[KeyRule, list[str]] = {
             "stream": [event.stream], "first": [event.first],
-            "both": sorted({event.first, event.second}),
+            "both": [key for key in self.world.words.keys if key in (event.first, event.second)],
             "some": [event.first] if event.message.value > 0 else [],
-            "by_first": [opening.first], "one": ["k0"]}
+            "by_first": [opening.first], "one": self.world.words.keys[:1]}
         return keys[self.reader.rule_in(self.world.version)]
 
     def is_halted(self) -> bool:
@@ -136,7 +136,8 @@ class ReaderModel(Model):
     def fail(self, entry: Entry, failure: Failure, policy: Policy) -> None:
         entry.failures += 1
         policy = self.policy_for(failure, policy)
-        entry.failure = class_of(failure, self.bodies.get(entry.event.message.kind, ()))
+        entry.failure = reasons(failure, self.bodies.get(entry.event.message.kind, ()),
+                                self.world.words)
         if entry.failures < self.reader.retry.attempts and not failure.permanent:
             entry.status = "FAILED"
             entry.due = self.world.now + self.reader.retry.delay(entry.failures)
@@ -151,7 +152,8 @@ class ReaderModel(Model):
 
     def keep(self, key: str, data: Data) -> None:
         known = len(self.data[key].emitted) if key in self.data else 0
-        self.emitted += [Event(self.name, key, message) for message in data.emitted[known:]]
+        self.emitted += [Event(self.name, key, message, self.world.words.payload(*message[1:]))
+                         for message in data.emitted[known:]]
         self.data[key] = data
 
     def skip(self, entry: Entry) -> None:

@@ -2,6 +2,7 @@
 -- Usage: moontide lua driver.lua FOLDER [DATABASE]. With a database, it only observes that one.
 local moontide = require "moontide"
 local testing = require "moontide.testing"
+local spelling = dofile((arg[0]:gsub("[^/]*$", "spelling.lua", 1)))
 
 local folder, existing = arg[1], arg[2]
 
@@ -24,7 +25,7 @@ for _, step in ipairs(plan) do
   end
 end
 write("database.txt", database)
-local host = testing.host { app = folder, database = database }
+local host = spelling.install(testing.host { app = folder, database = database })
 local errors = moontide.array()
 local steps = {}
 local live, seconds = false, 0
@@ -96,7 +97,7 @@ end
 local function start_again()
   counted = { shared = counts.shared, pipelined = counts.pipelined }
   host.core:close() -- host:close() would drop the database
-  host = testing.host { app = folder, database = database }
+  host = spelling.install(testing.host { app = folder, database = database })
   host:advance(seconds)
   mock_service(host)
   if live then steps.live() end
@@ -160,8 +161,22 @@ end
 ---@param stream string
 ---@param event_type string
 ---@param payload table
-function steps.append(aggregate, stream, event_type, payload)
-  host:append(aggregate, stream, { moontide.event(event_type, payload) })
+---@param metadata table?
+function steps.append(aggregate, stream, event_type, payload, metadata)
+  host:append(aggregate, stream, { moontide.event(event_type, payload, { metadata = metadata }) })
+end
+
+steps.spell = spelling.choose
+
+--- Requests or cancels a job in SQL.
+---@param consumer string
+---@param sql string
+---@param event_type string
+---@param ... table the payload, and any options
+function steps.request(consumer, sql, event_type, ...)
+  local documents = { ... }
+  for i, value in ipairs(documents) do documents[i] = spelling.write(value) end
+  steps.call(consumer, false, "query", sql, event_type, unpack(documents))
 end
 
 --- The trial refuses a SQL projection whose messages all fail.
@@ -225,7 +240,12 @@ function steps.observe(queries, calls)
   count()
   local tables = { errors = errors, counts = { counts } }
   for name, sql in pairs(queries) do tables[name] = moontide.array(host:query(sql)) end
-  if calls then check_job_keys() end
+  if calls then
+    check_job_keys()
+    for _, change in ipairs(spelling.changes(host)) do
+      errors[#errors + 1] = { consumer = change.aggregate, reason = change.text }
+    end
+  end
   tables.tools = calls and run_tools(calls)
   io.stdout:write(moontide.json.encode(tables), "\n")
   errors = moontide.array()

@@ -8,6 +8,8 @@ from state import Call, Failure, Message
 
 BROKEN_AMOUNT = 13
 NULL_AMOUNT = 3  # is sent with `free = null`
+PAYLOAD = ("{ number = number, value = value, text = text, data = data, "
+           "alias = WORDS.aliases[value + 1] }")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -18,8 +20,7 @@ class Emit(Operation):
         call.data.emitted.append(Message(self.kind, call.message.number, call.message.value))
 
     def lua(self) -> str:
-        return (f'ctx:emit(NAME .. ".{self.kind}", {{ number = number, value = value }}, '
-                "{ key = key })")
+        return f'ctx:emit(NAME .. ".{self.kind}", {PAYLOAD}, {{ key = key, metadata = data }})'
 
 
 @dataclasses.dataclass(frozen=True)
@@ -27,11 +28,10 @@ class Publish(Operation):
     label: int
 
     def run(self, call: Call) -> None:
-        call.data.published.append([str(self.label), call.message.number])
+        call.data.published.append([str(self.label), call.message.number, *call.content()])
 
     def lua(self) -> str:
-        return (f'ctx:publish(NAME .. "_out", "{self.label}", {{ number = number }}, '
-                "{ ordering_key = key })")
+        return f'ctx:publish(NAME .. "_out", "{self.label}", {PAYLOAD}, {{ ordering_key = key }})'
 
 
 @dataclasses.dataclass(frozen=True)
@@ -48,7 +48,10 @@ class Dispatch(Operation):
     only_tests: bool = False  # the handler does not read the events, so their append can wait
 
     def note(self, call: Call, outcome: int | str) -> None:
-        call.notes.append("accepted" if self.only_tests and outcome != "rejected" else outcome)
+        if outcome == "rejected":
+            call.notes.append(call.world.words.rejections[call.key])
+        else:
+            call.notes.append("accepted" if self.only_tests else outcome)
 
     def run(self, call: Call) -> None:
         data = call.data
@@ -71,7 +74,7 @@ class Dispatch(Operation):
         options = (f', {{ command_id = support.id(NAME, key, value, "{self.decision}") }}'
                    if self.has_id else "")
         free = "moontide.null" if self.amount == NULL_AMOUNT else "nil"
-        call = (f"ctx:dispatch({target}, {{ account = key, "
+        call = (f"ctx:dispatch({target}, {{ account = key, reason = WORDS.rejections[key], "
                 f"amount = {self.amount}, free = {free}, at = support.noon(number) }}{options})")
         if self.only_tests:
             return (f"\ndo local ok, reason = {call} "
@@ -123,12 +126,13 @@ class Request(Operation):
 
     def run(self, call: Call) -> None:
         if call.attempt != self.skipped_attempt:
-            call.notes.append(call.attempt if self.changes else call.message.number)
+            call.notes.append([call.attempt if self.changes else call.message.number,
+                               *call.content()])
 
     def lua(self) -> str:
         value = "ctx.attempt" if self.changes else "number"
         return (f"if ctx.attempt ~= {self.skipped_attempt} then "
-                f"support.request(ctx, notes, NAME, {self.path}, {value}) end")
+                f"support.request(ctx, notes, NAME, {self.path}, {{ {value}, text, data }}) end")
 
 
 def declarations(body: Body) -> list[str]:

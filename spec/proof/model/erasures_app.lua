@@ -7,7 +7,11 @@ local VERSIONS = moontide.json.decode [[{}]]
 --- A city without its owner's id. Only the model understands `number`.
 ---@param payload table
 ---@return table
-local function anonymous(payload) return { city = payload.city, number = tonumber(payload.customer:sub(3)) } end
+local function anonymous(payload) return { city = payload.city, number = tonumber(payload.customer:sub(3, 3)) } end
+
+---@param text string
+---@return string
+local function reversed(text) return (text:reverse():gsub("[\128-\191]+[\192-\255]", string.reverse)) end
 
 local all = {
   moontide.event_type "Named" { personal = { subject = "customer", metadata = { ip = moontide.null },
@@ -89,7 +93,7 @@ end
 keyed("people", {}, function(state, payload)
   state.name, state.city, state.greeting = payload.name, payload.city, "Dear " .. payload.name
   state.surname = payload.surname
-  state.label, state.length, state.code = payload.name:upper(), #payload.name, payload.name:reverse()
+  state.label, state.length, state.code = payload.name:upper(), #payload.name, reversed(payload.name)
 end)
 
 keyed("shops", { key = moontide.by "shop" }, function(state, payload)

@@ -2,6 +2,7 @@
 -- Usage: moontide lua erasures_driver.lua FOLDER PROGRAM. The product may refuse an action, which then has no effect.
 local moontide = require "moontide"
 local testing = require "moontide.testing"
+local spelling = dofile((arg[0]:gsub("[^/]*$", "spelling.lua", 1)))
 
 local folder, program = arg[1], arg[2]
 local json = moontide.json
@@ -11,7 +12,7 @@ local json = moontide.json
 local function read(path) return assert(io.open(path)):read "*a" end
 
 local source, plan = read((arg[0]:gsub("driver%.lua$", "app.lua"))), json.decode(read(folder .. "/plan.json"))
-local versions, refused, steps = {}, {}, {}
+local versions, refused, owners, steps = {}, {}, {}, {}
 for _, role in ipairs { "people", "shops", "notes", "mirror", "labels" } do
   versions[role] = { name = role, rate = 1, reads = true, copies = true, column = true, on_change = "rebuild" }
 end
@@ -24,7 +25,7 @@ end
 
 write_script()
 local database = testing.database()
-local host = testing.host { app = folder, database = database }
+local host = spelling.install(testing.host { app = folder, database = database })
 
 local LISTINGS = {
   sqlite = "SELECT name FROM sqlite_master WHERE type = 'table'",
@@ -34,6 +35,18 @@ local LISTINGS = {
 local LISTING = LISTINGS[database:sub(1, 6)] or [[SELECT table_name AS name FROM information_schema.tables
   WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE']]
 
+--- Gives the JSON of each column its plain spelling, because an escape would hide a marker.
+---@param rows table[]
+---@return table[]
+local function plain(rows)
+  for _, row in ipairs(rows) do
+    for column, value in pairs(row) do
+      if type(value) == "string" and value:find "^%s*{" then row[column] = json.encode(json.decode(value)) end
+    end
+  end
+  return moontide.array(rows)
+end
+
 local dumps = 0 -- PostgreSQL refuses a prepared `SELECT *` whose columns have changed, so each dump has its own text
 
 ---@return table<string, table[]>
@@ -41,7 +54,7 @@ local function dump()
   local tables = {}
   dumps = dumps + 1
   for _, row in ipairs(host:query(LISTING)) do
-    tables[row.name:lower()] = moontide.array(host:query(("SELECT * FROM %s d%d"):format(row.name, dumps)))
+    tables[row.name:lower()] = plain(host:query(("SELECT * FROM %s d%d"):format(row.name, dumps)))
   end
   return tables
 end
@@ -81,10 +94,15 @@ local function deploy(change)
 end
 
 function steps.append(stream, event_type, payload, metadata)
+  owners["customer" .. stream] = payload.customer
   host:append("customer", stream, { moontide.event(event_type, payload, { metadata = metadata }) })
 end
 
-function steps.pack(kind, id, payload) host:append(kind, id, { moontide.event("Packed", payload) }) end
+function steps.pack(kind, id, payload)
+  owners[kind .. id] = payload.customer
+  host:append(kind, id, { moontide.event("Packed", payload) })
+end
+
 function steps.visit(payload) host:emit("Visited", payload) end
 function steps.run() host:run { failures = true } end
 function steps.relay() host:relay { failures = true } end
@@ -145,9 +163,9 @@ local function remedy(entry, subject)
     pcall(host.query, host, "DELETE FROM " .. entry.table)
   elseif entry.reason:find "delete the row" then -- the marker's owner is clear, so the product must erase it
     for _, id in ipairs(entry.ids) do
-      local rows = ("FROM %s WHERE %s = '%s'"):format(entry.table, entry.place == "sagas" and "saga_id" or "id", id)
-      if not json.encode(host:query("SELECT * " .. rows)):find("zq" .. subject:sub(3)) then
-        host:query("DELETE " .. rows)
+      local rows = ("FROM %s WHERE %s = ?"):format(entry.table, entry.place == "sagas" and "saga_id" or "id")
+      if not json.encode(plain(host:query("SELECT * " .. rows, id))):find("zq" .. subject:sub(3, 3)) then
+        host:query("DELETE " .. rows, id)
       end
     end
   elseif entry.reason:find "delete the messages" then
@@ -190,6 +208,9 @@ local succeeded, reason = xpcall(function()
   for at, step in ipairs(plan.steps) do
     plan.at = at - 1
     steps[step[1]](unpack(step, 2))
+  end
+  for _, change in ipairs(spelling.changes(host)) do
+    assert(refused[owners[change.aggregate .. change.id]] == false, change.text)
   end
 end, debug.traceback)
 host:close()

@@ -1,16 +1,19 @@
 """Runs a history of a model in features/. These models use SQLite."""
 
+import json
 import pathlib
 import subprocess
 import tempfile
 import zlib
 
+import awkward
 import product
 from erasures_check import MEMORY
 
 NAMES = sorted(path.stem for path in (product.HERE / "features").glob("*.lua"))
 REAL_TIME = ["sources"]  # a source has a thread of its own, which needs the real clock
 DEFAULT = [name for name in NAMES if name not in REAL_TIME]
+WORDS = [f"w{number}" for number in range(30)]  # kit.word takes these in turn
 
 
 def check(target: product.Target, feature: str, seed: int, number: int) -> list[str]:
@@ -22,6 +25,10 @@ def check(target: product.Target, feature: str, seed: int, number: int) -> list[
         (folder / "moontide.conf.lua").write_text(
             f"return {{ batch = {batch}, partitions = 3, {product.SETTINGS} }}")
         environment = product.variables(target.sized(f"{seed}/{feature}", number - 1), folder)
+        own = f"{seed}/{feature}/{number}"
+        environment |= target.spelling(own)
+        (folder / "words.json").write_text(json.dumps(
+            {place: list(target.draw(own, place, WORDS).values()) for place in awkward.PLACES}))
         if feature in REAL_TIME:
             del environment["TEST_CLOCK"]
         done = subprocess.run(

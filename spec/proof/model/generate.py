@@ -4,6 +4,7 @@ Each case first chooses a few kinds of operations and then uses them often. Rare
 are more likely that way than with one mixture for all cases.
 """
 
+import dataclasses
 import itertools
 import random
 from collections.abc import Callable
@@ -13,7 +14,9 @@ import deployments
 import effects
 import generate_sagas
 import statements
+import wording
 from application import Action, Append, Application, Case, EmitJob, Operate, Tick
+from associations import AssociatingSaga
 from chains import Chain
 from consumers import Consumer, Handler, Retry
 from jobs import CancelJobs, Enqueue, JobListener, Options
@@ -21,8 +24,10 @@ from listeners import Listener
 from operations import Body, Fail, Operation, Pcall, Try, When
 from projections import Add, KeyedProjection, Projection, Remove, SqlProjection
 from races import without_races
+from saga_sources import TwoSourceSaga
 from sagas import Saga
 from state import Table
+from steps import StepSaga
 
 T = TypeVar("T")
 Maker = Callable[[], Operation]
@@ -30,6 +35,8 @@ Maker = Callable[[], Operation]
 # Each area is a method of Generator. Readers share a case and its events.
 READERS = ["listener", "sql_projection", "keyed_projection", "saga"]
 AREAS = [*READERS, "step_saga", "associating_saga", "two_source_saga", "job_listener"]
+KINDS = {Listener, SqlProjection, KeyedProjection, Chain, Saga, StepSaga, AssociatingSaga,
+         TwoSourceSaga, JobListener}
 CASES = 24
 END = 100  # the times of actions and ticks are below this
 READER_ACTIONS = ["retry", "retry", "retry key", "delete", "pause", "resume", "resume",
@@ -256,7 +263,13 @@ class Generator:
                     tuple(sorted(self.actions, key=lambda action: action.time)))
 
 
-def application(seed: int, number: int, areas: list[str], swaps: bool = True) -> Application:
+def with_wording(case: Case, seed: str) -> Case:
+    associates = any(isinstance(item, AssociatingSaga) for item in case.consumers)
+    return dataclasses.replace(case, wording=wording.draw(f"{seed}/{case.name}", associates))
+
+
+def application(seed: int, number: int, areas: list[str], swaps: bool = True,
+                tame: bool = False) -> Application:
     """Few runs leave the consumers catching up, and many runs keep them live."""
     chooser = random.Random(f"{seed}/{number}")
     names: list[Any] = ["run"] * chooser.choice([1, 3, 6, 12])
@@ -271,7 +284,15 @@ def application(seed: int, number: int, areas: list[str], swaps: bool = True) ->
     strict = number % 2 == 1
     cases = (Generator(f"{seed}/{number}/{case}", f"c{case}", areas, strict, swaps).case()
              for case in range(CASES))
+    cases = (without_races(deployments.with_new_keys(case, deployer), timeline) for case in cases)
     return Application(number, chooser.choice([1, 2, 3, 7, 5000, 5000, 5000]),
                        chooser.choice([1, 2, 5, 16]), number % 3 != 2, strict, timeline,
-                       tuple(without_races(deployments.with_new_keys(case, deployer), timeline)
+                       tuple(case if tame else with_wording(case, f"{seed}/{number}/wording")
                              for case in cases))
+
+
+def first_complete(seed: int) -> int:
+    """Returns the first application that has every kind of consumer, and works live in batches."""
+    applications = (application(seed, number, AREAS) for number in itertools.count())
+    return next(item.number for item in applications
+                if item.live and item.batch > 2 and set(map(type, item.consumers())) == KINDS)

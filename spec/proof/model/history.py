@@ -13,6 +13,7 @@ from consumers import Event, Step
 from facts import Facts, Undefined
 from projections import Projection
 from state import Message, World
+from wording import Words
 
 HOUR = 60
 LAST_RUN = Tick(sys.maxsize, "run")
@@ -29,7 +30,8 @@ class CaseModel:
     def __init__(self, case: Case, dialect: str) -> None:
         self.name = case.name
         self.dialect = dialect
-        self.world = World(dialect)
+        self.words = Words(case.name, case.wording)
+        self.world = World(dialect, self.words)
         self.models = {item.name: item.start(self.world) for item in case.consumers}
         self.actions = list(enumerate(case.actions, 1))
 
@@ -37,23 +39,31 @@ class CaseModel:
         for model in self.models.values():
             model.receive(event)
 
+    def append(self, number: int, action: Append) -> list[Step]:
+        """Two of three events have their `data` in the metadata instead of the payload."""
+        words = self.words
+        stream, first, second = map(words.key, (action.stream, action.first, action.second))
+        payload = words.payload(number, action.value) | {words.first: first, words.second: second}
+        metadata = [payload.pop("data")] if (action.time + action.kind) % 3 else []
+        self.publish(Event(self.name, stream, Message(action.kind, number, action.value), payload,
+                           first, second))
+        return [words.spelling(action),
+                ["append", self.name, stream, f"{self.name}.{action.kind}", payload, *metadata]]
+
     def act(self, number: int, action: Action) -> list[Step]:
         if isinstance(action, Append):
-            self.publish(Event(self.name, action.stream, Message(action.kind, number, action.value),
-                               action.first, action.second))
-            payload = {"number": number, "value": action.value, "first": action.first,
-                       "second": action.second}
-            return [["append", self.name, action.stream, f"{self.name}.{action.kind}", payload]]
+            return self.append(number, action)
         assert isinstance(action, (EmitJob, Operate))
-        model = self.models.get(action.consumer)
+        model, key = self.models.get(action.consumer), self.words.key(action.key)
         if isinstance(action, Operate):
-            return model.act(action.name, action.key) if model else []
+            return model.act(action.name, key) if model else []
         if not isinstance(model, jobs.JobModel):
             return []
+        steps = [self.words.spelling(action)]
         if action.cancels:
-            return model.request_cancel(action.key, action.options, self.dialect)
-        return model.emit(action.key, Message(action.kind, number, action.value), action.options,
-                          self.dialect if action.from_sql else None)
+            return steps + model.request_cancel(key, action.options, self.dialect)
+        return steps + model.emit(key, Message(action.kind, number, action.value), action.options,
+                                  self.dialect if action.from_sql else None)
 
     def prepare(self, tick: Tick) -> list[Step]:
         steps = []

@@ -1,11 +1,12 @@
 """Deferred listeners (docs/guide/jobs.md, docs/guide/delays.md and docs/guide/jobs-from-sql.md)."""
 
 import dataclasses
-import json
+import re
 from collections.abc import Iterator
+from typing import Any
 
-from consumers import Consumer, Event, Model, Step
-from facts import Facts, Tables, Undefined, add
+from consumers import Consumer, Event, Model, Step, reason_of, reasons
+from facts import Facts, OneOf, Tables, Undefined, add
 from operations import Operation, block, handler, literal
 from state import Call, Data, Failure, Job, Message, World
 
@@ -29,6 +30,10 @@ WAITING = ("pending", "delayed", "held", "scheduled")
 LEAD = 5
 
 
+def order(fact: list[Any]) -> list[Any]:
+    return fact[:4]
+
+
 def backdate(dialect: str, minutes: int) -> str:
     return f"UPDATE MOONTIDE_JOB_REQUESTS SET requested_at = {BACKDATED[dialect].format(minutes)}"
 
@@ -42,9 +47,9 @@ class Options:
     replace: bool
     priority: int
 
-    def table(self, unique: str) -> dict[str, object]:
+    def table(self, uniques: list[str]) -> dict[str, object]:
         options = {"after": self.after and f"{self.after}m", "priority": self.priority,
-                   "unique": self.unique is not None and f"{unique}/{self.unique}",
+                   "unique": self.unique is not None and uniques[self.unique],
                    "replace": self.unique is not None and self.replace}
         return {name: value for name, value in options.items() if value}
 
@@ -75,9 +80,10 @@ class Enqueue(Operation):
         self.options.enqueue(call.data, call.message._replace(kind=self.kind), call.world.now)
 
     def lua(self) -> str:
-        options = literal(self.options.table("@")).replace('"@', 'NAME .. key .. "')
-        return (f'support.enqueue(ctx, NAME .. ".T{self.kind}", key, '
-                f"{{ number = number, value = value }}, {options})")
+        options = re.sub('"@(.)"', r"WORDS.uniques[key][\1]",
+                         literal(self.options.table(["@1", "@2"])))
+        return (f'support.enqueue(ctx, NAME .. ".T{self.kind}", key, data, '
+                f"{{ number = number, value = value, text = text }}, {options})")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -88,7 +94,7 @@ class CancelJobs(Operation):
         cancel(call.data, self.unique)
 
     def lua(self) -> str:
-        return f'ctx:cancel_jobs(NAME .. key .. "/{self.unique}")'
+        return f"ctx:cancel_jobs(WORDS.uniques[key][{self.unique + 1}])"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -112,7 +118,7 @@ class JobListener(Consumer):
               for item in self.handlers]
         options = literal({"delivery": "deferred", "ordered": self.ordered, "batch": self.batch,
                            "max_age": self.max_age and f"{self.max_age}m"})
-        hook = "on_failed = support.on_failed(NAME)," if self.has_hook else ""
+        hook = "on_failed = support.on_failed(NAME, WORDS)," if self.has_hook else ""
         lines = [options[2:-2] + ",", *self.common_options(), hook, block("on = {", on, "},")]
         return [*(f"support.typed(NAME, {item.kind})" for item in self.handlers),
                 block("moontide.listener(NAME) {", lines, "}")]
@@ -120,7 +126,8 @@ class JobListener(Consumer):
     def queries(self, version: int) -> Iterator[tuple[str, str]]:
         yield from super().queries(version)
         yield self.name, " UNION ALL ".join(
-            f"SELECT {item.kind} AS kind, e.event_key, e.number, j.status, j.attempts "
+            f"SELECT {item.kind} AS kind, e.event_key, e.number, j.status, j.attempts, "
+            "j.last_error "
             f"FROM MOONTIDE_JOBS j JOIN typed_{self.name}_t{item.kind} e ON e.event_id = j.event_id"
             f" WHERE j.event_type = '{self.name}.T{item.kind}'"
             for item in self.handlers)
@@ -131,10 +138,11 @@ class JobListener(Consumer):
         for row in tables[self.name]:
             status = "pending" if row["status"] in WAITING else row["status"]
             add(facts, (self.name, "jobs", row["event_key"]),
-                [row["kind"], row["number"], status, row["attempts"]])
+                [row["kind"], row["number"], status, row["attempts"],
+                 reason_of(row["last_error"]) if status == "failed" else None])
         for (name, subject, _), values in facts.items():
             if name == self.name and subject in ("jobs", "emitted"):
-                values.sort()
+                values.sort(key=order)
 
 
 class JobModel(Model):
@@ -148,26 +156,27 @@ class JobModel(Model):
     def emit(self, key: str, message: Message, options: Options, dialect: str | None) -> list[Step]:
         """Emits a typed event, or requests it in SQL if there is a dialect."""
         event_type = f"{self.name}.T{message.kind}"
-        payload = {"number": message.number, "value": message.value}
-        table = options.table(self.name + key) | {"key": key}
+        words = self.world.words
+        text, data = words.content(message.value)
+        payload = {"number": message.number, "value": message.value, "text": text}
+        table = options.table(words.uniques[key]) | {"key": key, "metadata": data}
         if dialect:
             self.has_requested = True
             self.requests.append((key, message, options, self.world.now))
-            return self.request("query", REQUESTS[dialect], event_type, json.dumps(payload),
-                                json.dumps(table))
+            return [["request", self.name, REQUESTS[dialect], event_type, payload, table]]
         options.enqueue(self.data.setdefault(key, Data()), message, self.world.now)
         # Ids count per type, so the first events of all types can have the same id.
         if message.kind not in self.kinds_with_id:
             self.kinds_with_id.add(message.kind)
-            table["id"] = self.name
+            table["id"] = words.id
         return self.request("emit", event_type, payload, table)
 
     def request_cancel(self, key: str, options: Options, dialect: str) -> list[Step]:
         """Cancels the jobs with the options' unique text from SQL."""
         self.requests.append((key, None, options, self.world.now))
-        payload = {"unique": options.table(self.name + key)["unique"]}
+        payload = {"unique": options.table(self.world.words.uniques[key])["unique"]}
         without_options = "NULL".join(REQUESTS[dialect].rsplit("?", 1))
-        return self.request("query", without_options, "moontide.cancel_jobs", json.dumps(payload))
+        return [["request", self.name, without_options, "moontide.cancel_jobs", payload]]
 
     def before(self, tick: str) -> list[Step]:
         """A due job could start before a request of its key is taken. A pause fixes the order."""
@@ -216,7 +225,7 @@ class JobModel(Model):
         jobs, now = self.data[key].jobs, self.world.now
         job = jobs[index]
         if self.is_expired(job):
-            self.give_up(key, index, job, "expired")
+            self.give_up(key, index, job, OneOf(("expired",)))
             return
         job = jobs[index] = job._replace(status="done", attempts=job.attempts + 1)
         try:
@@ -225,7 +234,8 @@ class JobModel(Model):
             self.check_claim(jobs, self.data[key].jobs)
         except Failure as failure:
             if failure.permanent or job.attempts >= self.listener.retry.attempts:
-                self.give_up(key, index, job, "other")
+                self.give_up(key, index, job,
+                             reasons(failure, self.bodies[job.message.kind], self.world.words))
             else:
                 due = now + self.listener.retry.delay(job.attempts)
                 jobs[index] = job._replace(status="pending", due=due)
@@ -240,10 +250,11 @@ class JobModel(Model):
                 job.priority < old.priority for job in new for old in due):
             raise Undefined
 
-    def give_up(self, key: str, index: int, job: Job, reason: str) -> None:
-        self.data[key].jobs[index] = job._replace(status="failed")
+    def give_up(self, key: str, index: int, job: Job, reason: OneOf) -> None:
+        self.data[key].jobs[index] = job._replace(status="failed", reason=reason)
         if self.listener.has_hook:
-            self.data[key].emitted.append(job.message._replace(value=int(reason == "expired")))
+            kind = job.message.kind + 3 * (reason == "expired")
+            self.data[key].emitted.append(job.message._replace(kind=kind))
 
     def act(self, action: str, key: str) -> list[Step]:
         jobs = self.data.get(key, Data()).jobs
@@ -276,6 +287,7 @@ class JobModel(Model):
     def predict(self, facts: Facts) -> None:
         super().predict(facts)
         for key, data in self.data.items():
-            facts[self.name, "emitted", key].sort()
+            facts[self.name, "emitted", key].sort(key=order)
             facts[self.name, "jobs", key] = sorted(
-                [*job.message[:2], job.status, job.attempts] for job in data.jobs)
+                ([*job.message[:2], job.status, job.attempts,
+                  job.reason if job.status == "failed" else None] for job in data.jobs), key=order)

@@ -55,9 +55,12 @@ def parse(description: str | None) -> argparse.Namespace:
     option("--program", metavar="FILE", help="default build/release/moontide; runs FILE-model")
     option("--plain", action="store_true",
            help="run FILE itself, with its default sizes and the real clock")
+    option("--tame", action="store_true", help="use neither awkward text nor other spellings")
     option("--shrink", type=int, default=1, metavar="N",
            help="shrink the first N failures; default 1")
     option("--application", type=int, metavar="N", help="check only this application")
+    option("--short", action="store_true",
+           help="check only the first application that has every kind of consumer")
     option("--cases", metavar="NAMES", help="only these of its cases, separated by commas")
     option("--parts", metavar="MASK", help="only these parts of the cases, as printed by a failure")
     option("--write", type=pathlib.Path, metavar="FOLDER",
@@ -68,6 +71,10 @@ def parse(description: str | None) -> argparse.Namespace:
         parser.error(f"{variable} is not set; see scripts/servers")
     if variable and arguments.features:
         parser.error("--features runs only on SQLite")
+    if arguments.short:
+        if arguments.application is not None or arguments.areas != generate.AREAS:
+            parser.error("--short excludes --application and --areas")
+        arguments.application = generate.first_complete(arguments.seed)
     if arguments.application is None and (arguments.cases or arguments.parts or arguments.write):
         parser.error("--cases, --parts and --write need --application")
     if not os.access(program_of(arguments), os.X_OK):
@@ -89,7 +96,8 @@ class Session:
     def __init__(self, arguments: argparse.Namespace) -> None:
         self.arguments = arguments
         self.target = product.Target(program_of(arguments), arguments.database,
-                                     os.environ.get(SERVERS[arguments.database], ""))
+                                     os.environ.get(SERVERS[arguments.database], ""),
+                                     tame=arguments.tame)
         self.passed = self.failed = self.consumers = self.undefined = self.shrunk = 0
         self.counts: collections.Counter[str] = collections.Counter()
 
@@ -108,7 +116,8 @@ class Session:
             words += ["--areas", *self.arguments.areas]
         if self.arguments.program:
             words += ["--program", self.arguments.program]
-        return shlex.join([*words, *["--plain"] * self.arguments.plain, *options])
+        return shlex.join([*words, *["--plain"] * self.arguments.plain,
+                           *["--tame"] * self.arguments.tame, *options])
 
     def reduce(self, application: Application, case: str) -> tuple[Application, list[str]]:
         """Returns a small application in which the case still fails, and its options."""
@@ -139,7 +148,8 @@ class Session:
 
     def application(self, number: int) -> Application:
         application = generate.application(self.arguments.seed, number, self.arguments.areas,
-                                           swaps=not self.target.server.startswith("jdbc:"))
+                                           swaps=not self.target.server.startswith("jdbc:"),
+                                           tame=self.target.tame)
         if self.arguments.cases:
             application = only(application, self.arguments.cases.split(","))
         if self.arguments.parts:

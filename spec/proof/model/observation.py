@@ -3,14 +3,16 @@
 import json
 
 from application import Application
-from associations import PREFIX, AssociatingSaga
+from associations import AssociatingSaga
+from consumers import reason_of
 from facts import Facts, Tables, add, case_of
 from side_by_side import SHADOW
+from wording import ALIAS_PREFIX
 
 QUERIES = {
     "events": "SELECT global_position, aggregate_type, aggregate_id, payload FROM EVENT_STORE"
               " ORDER BY global_position",
-    "captured": "SELECT global_position, event_type, message_key, payload"
+    "captured": "SELECT global_position, event_type, message_key, payload, metadata"
                 " FROM EVENT_CAPTURE_RECORDS ORDER BY global_position",
     "outbox": "SELECT outbox_route, ordering_key, event_type, payload FROM OUTBOX"
               " ORDER BY created_at, id",
@@ -21,8 +23,8 @@ QUERIES = {
                    " ORDER BY u.message_position",
     "rebuilds": "SELECT projection, phase FROM MOONTIDE_REBUILDS",
     "sagas": "SELECT saga_type, saga_id, state_json, completed_at FROM SAGA_INSTANCES",
-    "deadlines": "SELECT saga_type, saga_id, name, status, attempts FROM SAGA_DEADLINES"
-                 " ORDER BY name",
+    "deadlines": "SELECT saga_type, saga_id, name, status, attempts, failure_reason"
+                 " FROM SAGA_DEADLINES ORDER BY name",
 }
 OWNERS = ("SELECT a.saga_type, a.name, a.value, a.saga_id FROM MOONTIDE_SAGA_ASSOCIATIONS a"
           " JOIN SAGA_INSTANCES s ON s.id = a.instance_id"
@@ -47,16 +49,19 @@ def read_effects(tables: Tables, facts: Facts) -> None:
     for row in tables["events"]:
         subject = row["aggregate_type"].split("_")[2:]
         if subject:
+            payload = json.loads(row["payload"])
             add(facts, (consumer_of(row["aggregate_type"]), subject[0], row["aggregate_id"]),
-                json.loads(row["payload"])["total"])
+                [payload["total"], payload["reason"]])
     for row in tables["captured"]:
         name, kind = row["event_type"].split(".")
-        payload = json.loads(row["payload"])
+        payload, metadata = json.loads(row["payload"]), json.loads(row["metadata"])
         add(facts, (name, "emitted", row["message_key"]),
-            [int(kind), payload["number"], payload["value"]])
+            [int(kind), payload["number"], payload["value"], payload["text"], payload["data"],
+             {member: metadata.get(member) for member in payload["data"]}])
     for row in tables["outbox"]:
+        payload = json.loads(row["payload"])
         add(facts, (consumer_of(row["outbox_route"]), "published", row["ordering_key"]),
-            [row["event_type"], json.loads(row["payload"])["number"]])
+            [row["event_type"], payload["number"], payload["text"], payload["data"]])
 
 
 def read_failures(application: Application, tables: Tables, facts: Facts) -> None:
@@ -65,17 +70,19 @@ def read_failures(application: Application, tables: Tables, facts: Facts) -> Non
                 for row in tables[name]}
     halting = {item.name for item in application.consumers()
                if getattr(item, "on_error", None) == "halt"}
+    associating = {item.name for item in application.consumers()
+                   if isinstance(item, AssociatingSaga)}
     for row in tables["stopped"]:
         facts[consumer_of(row["consumer_name"]), "stopped", ""] = row["state"]
     for row in tables["undelivered"]:
         name, key = consumer_of(row["consumer_name"]), row["resolved_key"]
         payload = payloads.get((row["source_name"], row["message_position"]), "{}")
         number = json.loads(payload).get("number")
-        if key.startswith(PREFIX):
+        if name in associating and key.startswith(ALIAS_PREFIX):
             add(facts, (name, "parked", key), number)
         elif "failure_reason" in row:
             add(facts, (name, "failed", key), [number, row["status"], row["failure_count"],
-                                               row["failure_reason"].partition(":")[0]])
+                                               reason_of(row["failure_reason"])])
         elif name.removesuffix(SHADOW) not in halting:
             add(facts, (name, "waiting", key), number)
 
@@ -97,7 +104,8 @@ def read_sagas(tables: Tables, facts: Facts) -> None:
             "completed_at" in row, list(json.loads(row["state_json"])["notes"])]
     for row in tables["deadlines"]:
         add(facts, (row["saga_type"], "deadlines", row["saga_id"]),
-            [row["name"], row["status"], row["attempts"]])
+            [row["name"], row["status"], row["attempts"]]
+            + ([reason_of(row["failure_reason"])] if row["attempts"] else []))
     for row in tables.get("owners", []):
         facts[row["saga_type"], "owner", f"{row['name']}={row['value']}"] = row["saga_id"]
 

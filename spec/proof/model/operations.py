@@ -1,10 +1,11 @@
 """The operations of handlers that control the flow or fail.
 
 Each operation has two forms: `run` is its meaning according to the manual, and `lua` is its code.
-The code can use the variables of `handler`, and NAME, TABLE and VERSION from its script.
+The code can use the variables of `handler`, and NAME, TABLE, VERSION and WORDS from its script.
 """
 
 import dataclasses
+import re
 import textwrap
 from collections.abc import Iterator
 from typing import Any
@@ -41,13 +42,16 @@ def flatten(body: Body) -> Iterator[Operation]:
 def literal(value: Any) -> str:
     """Writes a value in Lua. A table leaves out its members that are None."""
     if isinstance(value, dict):
-        members = [f"{name} = {literal(item)}" for name, item in value.items() if item is not None]
+        members = [f"[{literal(name)}] = {literal(item)}" for name, item in value.items()
+                   if item is not None]
         return "{ " + ", ".join(members) + " }"
     if isinstance(value, list):
         return "{ " + ", ".join(map(literal, value)) + " }"
     if isinstance(value, bool):
         return str(value).lower()
-    return "nil" if value is None else f'"{value}"' if isinstance(value, str) else str(value)
+    if isinstance(value, str):
+        return '"' + re.sub(r'[\0-\x1f"\\]', lambda found: f"\\{ord(found[0]):03}", value) + '"'
+    return "nil" if value is None else str(value)
 
 
 def block(head: str, lines: list[str], tail: str) -> str:
@@ -55,9 +59,10 @@ def block(head: str, lines: list[str], tail: str) -> str:
 
 
 def handler(parameters: str, key: str, body: Body, last: str) -> str:
-    """A handler's notes begin with the message's number, the attempt and the code's version."""
+    """A handler's notes begin with the message's number, the attempt, the version and the texts."""
     first = (f"local key, number, value = {key}, event.payload.number, event.payload.value\n"
-             "local notes = { number, ctx.attempt, VERSION }")
+             "local text, data = support.content(event, WORDS)\n"
+             "local notes = { number, ctx.attempt, VERSION, text, data }")
     return block(f"function({parameters})", [first, *(item.lua() for item in body), last], "end")
 
 
@@ -119,12 +124,12 @@ class Fail(Operation):
 
     def run(self, call: Call) -> None:
         if call.attempt <= self.attempts and call.world.version <= self.last_version:
-            raise Failure("error", permanent=self.permanent, catchable=True)
+            raise Failure("error", permanent=self.permanent, catchable=True,
+                          reason=call.world.words.error(call.message.value))
 
     def lua(self) -> str:
-        error = 'moontide.permanent "planned"' if self.permanent else '"planned"'
         return (f"if ctx.attempt <= {self.attempts} and VERSION <= {self.last_version} "
-                f"then error({error}) end")
+                f"then support.fail(WORDS.errors[value + 1], {literal(self.permanent)}) end")
 
     def failure_classes(self) -> tuple[str, ...]:
         return ("error",)

@@ -4,14 +4,19 @@ import dataclasses
 import json
 import os
 import pathlib
+import random
 import subprocess
 import tempfile
+from collections.abc import Iterable
 
+import awkward
 import history
 import observation
 import sizes
 from application import Application
 from facts import Facts, Tables
+from operations import literal
+from wording import Words
 
 HERE = pathlib.Path(__file__).resolve().parent
 TIME_LIMIT = int(os.environ.get("MODEL_TIME_LIMIT", 300))  # seconds; ends a driver that hangs
@@ -27,12 +32,20 @@ class Target:
     dialect: str = "sqlite"
     server: str = ""  # the URL of the server on which the driver makes a private database
     small_sizes: dict[str, str] = dataclasses.field(default_factory=dict)  # as variables
+    tame: bool = False  # neither awkward text nor other spellings
 
     def sized(self, seed: int | str, number: int) -> "Target":
         """Job requests keep their page size, because jobs race with requests of later pages."""
         return dataclasses.replace(self, small_sizes={
             name: value for name, value in sizes.variables(seed, number).items()
             if "REQUEST_PAGE" not in name})
+
+    def draw(self, seed: str, place: str, tokens: Iterable[str]) -> dict[str, str]:
+        return {} if self.tame else awkward.draw(random.Random(f"{seed}/{place}"), place, tokens)
+
+    def spelling(self, seed: str) -> dict[str, str]:
+        """The variable that selects the spellings of a driver."""
+        return {"MODEL_SPELLING": awkward.spelling(seed, () if self.tame else awkward.STYLES)}
 
 
 @dataclasses.dataclass
@@ -49,6 +62,9 @@ def write(application: Application, dialect: str, folder: pathlib.Path) -> histo
     files = history.scripts(application, 0)
     files |= {f"sql/{item.name}.sql": item.ddl(dialect) for item in application.consumers()}
     files["handlers/lib/support.lua"] = (HERE / "support.lua").read_text()
+    for case in application.cases:
+        words = Words(case.name, case.wording).module()
+        files[f"handlers/lib/{case.name}.lua"] = f"return {literal(words)}\n"
     files["moontide.conf.lua"] = (f"return {{ batch = {application.batch}, "
                                   f"partitions = {application.partitions}, "
                                   f"strict = {str(application.strict).lower()}, {SETTINGS} }}\n")
@@ -56,7 +72,7 @@ def write(application: Application, dialect: str, folder: pathlib.Path) -> histo
     for name, text in files.items():
         if text:
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
-            (folder / name).write_text(text)
+            (folder / name).write_text(text, encoding="utf-8")
     return prediction
 
 
@@ -77,7 +93,7 @@ def drive(target: Target, folder: pathlib.Path, *database: str) -> tuple[list[Ta
     environment = variables(target, folder)
     command = [target.program, "lua", str(HERE / "driver.lua"), str(folder), *database]
     try:
-        done = subprocess.run(command, capture_output=True, text=True, env=environment,
+        done = subprocess.run(command, capture_output=True, env=environment,
                               cwd=folder, timeout=TIME_LIMIT)
     except subprocess.TimeoutExpired:
         return [], f"no result after {TIME_LIMIT} seconds"
@@ -86,12 +102,13 @@ def drive(target: Target, folder: pathlib.Path, *database: str) -> tuple[list[Ta
             (folder / "drop.lua").write_text(DROP)
             subprocess.run([target.program, "lua", "drop.lua", "database.txt"], cwd=folder)
     if done.returncode != 0:
-        return [], f"exit status {done.returncode}: {done.stderr[-1500:]}"
+        return [], f"exit status {done.returncode}: {done.stderr[-1500:].decode(errors='replace')}"
     return [json.loads(line) for line in done.stdout.splitlines()], ""
 
 
 def compare(expected: Facts, seen: Facts) -> list[str]:
-    return [f"{' '.join(name)}\n    model:   {expected.get(name)}\n    product: {seen.get(name)}"
+    return [f"{name[0]} {name[1]} {name[2]!a}\n    model:   {expected.get(name)!a}\n"
+            f"    product: {seen.get(name)!a}"
             for name in sorted(expected.keys() | seen.keys())
             if expected.get(name) != seen.get(name)]
 

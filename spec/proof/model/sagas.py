@@ -3,8 +3,9 @@
 import dataclasses
 from typing import Literal
 
-from consumers import Event, Handler, Step
+from consumers import Event, Handler, Step, reasons
 from delivery import Entry, Reader, ReaderModel
+from effects import PAYLOAD
 from facts import Facts, add
 from operations import Body, Operation, block, flatten, handler
 from state import Call, Data, Deadline, Failure, Message, World
@@ -25,15 +26,15 @@ class SetDeadline(Operation):
     def run(self, call: Call) -> None:
         if call.data.ended and not call.data.rounds:
             raise Failure("error", catchable=True)
-        due = call.world.now + self.minutes() + 3 * int(call.key[1:])
+        due = call.world.now + self.minutes() + 3 * call.world.words.keys.index(call.key)
         call.data.deadlines[self.name] = Deadline(due, call.message)
 
     def failure_classes(self) -> tuple[str, ...]:
         return ("error",)
 
     def lua(self) -> str:
-        return (f'saga:deadline("d{self.name}", 60 * ({self.minutes()} + 3 * key:sub(2)), '
-                "{ number = number, value = value })")
+        return (f'saga:deadline("d{self.name}", 60 * ({self.minutes()} + 3 * WORDS.index[key]), '
+                f"{PAYLOAD})")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -144,9 +145,10 @@ class SagaModel(ReaderModel):
         return not deadline.dead and max(deadline.due, deadline.retry_at) < self.world.now + 1
 
     def due_deadlines(self) -> list[tuple[float, str, int]]:
-        return sorted((deadline.due, key, name) for key in self.data.keys() - self.blocked()
-                      for name, deadline in self.data[key].deadlines.items()
-                      if self.is_due(deadline))
+        return sorted(((deadline.due, key, name) for key in self.data.keys() - self.blocked()
+                       for name, deadline in self.data[key].deadlines.items()
+                       if self.is_due(deadline)),
+                      key=lambda due: (due[0], self.world.words.keys.index(due[1]), due[2]))
 
     def fire(self, key: str, name: int) -> None:
         data = self.data[key].copy()
@@ -157,7 +159,8 @@ class SagaModel(ReaderModel):
         except Failure as failure:
             self.data[key].deadlines[name] = deadline._replace(
                 retry_at=self.world.now + self.saga.retry.delay(attempt), failures=attempt,
-                dead=failure.permanent or attempt >= self.saga.retry.attempts)
+                dead=failure.permanent or attempt >= self.saga.retry.attempts,
+                reason=reasons(failure, self.saga.operations(), self.world.words))
 
     def on_deadline(self, key: str, name: int, message: Message, attempt: int, data: Data) -> None:
         body = next(item.body for item in self.saga.deadlines if item.kind == name)
@@ -182,4 +185,5 @@ class SagaModel(ReaderModel):
                 failed = "DEAD_LETTER" if deadline.dead else "FAILED"
                 label = "moontide:step" if name == STEP_DEADLINE else f"d{name}"
                 add(facts, (self.name, "deadlines", key),
-                    [label, failed if deadline.failures else "PENDING", deadline.failures])
+                    [label, failed, deadline.failures, deadline.reason] if deadline.failures
+                    else [label, "PENDING", 0])

@@ -19,7 +19,7 @@ class Versions(Model):
     def __init__(self, projection: "Projection", world: World) -> None:
         super().__init__(projection, world)
         self.projection = projection
-        self.live = self.second = projection.version_model(World(world.dialect))
+        self.live = self.second = projection.version_model(World(world.dialect, world.words))
         self.phase = ""
         self.replay_end = 0
         self.automatic = False  # on_change has started the rebuild
@@ -37,7 +37,7 @@ class Versions(Model):
 
     def begin(self) -> None:
         self.second = self.projection.version_model(
-            World(self.world.dialect, version=self.world.version))
+            World(self.world.dialect, self.world.words, version=self.world.version))
         self.second.topic = self.live.topic
         self.phase, self.replay_end = "BUILDING", len(self.live.topic)
 

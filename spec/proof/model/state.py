@@ -3,13 +3,18 @@
 import dataclasses
 from typing import Any, NamedTuple
 
+from facts import OneOf
+from wording import Words
+
 
 class Failure(Exception):
     """A failed call, with its class from docs/guide/failures.md."""
 
-    def __init__(self, kind: str, *, permanent: bool = False, catchable: bool = False) -> None:
+    def __init__(self, kind: str, *, permanent: bool = False, catchable: bool = False,
+                 reason: str = "") -> None:
         super().__init__(kind)
         self.kind = kind
+        self.reason = reason or kind
         self.permanent = permanent
         self.catchable = catchable  # by pcall; ctx:try catches every failure
 
@@ -28,6 +33,7 @@ class Deadline(NamedTuple):
     failures: int = 0
     retry_at: int = 0
     dead: bool = False
+    reason: OneOf | None = None
 
 
 class Job(NamedTuple):
@@ -40,6 +46,13 @@ class Job(NamedTuple):
     attempts: int = 0
     renewed: int = 0  # when an operator retried it
     event: int = 0  # its index in Data.recorded
+    reason: OneOf | None = None
+
+
+class Row(NamedTuple):
+    amount: int
+    tag: int | None
+    label: str
 
 
 @dataclasses.dataclass(frozen=True)
@@ -55,7 +68,7 @@ class Data:
     """Everything that the handlers of one consumer have stored for one key."""
 
     notes: list[Any] = dataclasses.field(default_factory=list)
-    rows: dict[int, tuple[int, int | None]] = dataclasses.field(default_factory=dict)
+    rows: dict[int, Row] = dataclasses.field(default_factory=dict)
     tally: int = 0
     emitted: list[Message] = dataclasses.field(default_factory=list)
     published: list[Any] = dataclasses.field(default_factory=list)
@@ -81,6 +94,7 @@ class World:
     """What the consumers of one case share. Times are minutes."""
 
     dialect: str
+    words: Words
     now: int = 0
     version: int = 0
     # The totals that each read model has had since the current run began.
@@ -98,3 +112,6 @@ class Call:
     attempt: int
     data: Data
     notes: list[Any] = dataclasses.field(default_factory=list)
+
+    def content(self) -> list[Any]:
+        return self.world.words.content(self.message.value)

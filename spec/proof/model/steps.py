@@ -3,10 +3,11 @@
 import dataclasses
 from collections.abc import Iterator
 from typing import Literal, NamedTuple
+from unittest.mock import ANY
 
 import effects
 from consumers import Step
-from facts import Facts, Tables, Undefined, add
+from facts import Facts, OneOf, Tables, Undefined, add
 from operations import Body, block, run_all
 from sagas import STEP_DEADLINE, Saga, SagaModel
 from state import Call, Data, Deadline, Message, World
@@ -17,14 +18,16 @@ SUCCESS, FAILURE, CONFIRMATION = range(3)
 TIMEOUT, RETRY, CONFIRM = (Message(kind, 0, 0) for kind in range(3))
 CANCEL = 2  # the kind of the events in `cancels`
 SECOND = 1 / 60
+REASON_KEPT = 700  # at least this many characters fit beside the actions of operators
 AWAITS_REPLY = ("SENT", "OVERDUE")
 AWAITS_CONFIRMATION = ("COMPENSATING", "STUCK")
 
 
 def function(head: str, label: str, body: Body, last: str = "") -> str:
-    first = ("local fields = type(input) == 'table' and input.payload or {}\n"
-             "local key, number, value = saga.id, fields.number or 0, fields.value or 0\n"
-             f"local notes = {{ {label}, number, ctx.attempt }}")
+    first = ("local event = type(input) == 'table' and input or WORDS.no_event\n"
+             "local key, number, value = saga.id, event.payload.number, event.payload.value\n"
+             "local text, data = support.content(event, WORDS)\n"
+             f"local notes = {{ {label}, number, ctx.attempt, text, data }}")
     return block(f"{head} = function(saga, input, ctx)", [
         first, *(item.lua() for item in body), "support.note(saga.state.notes, notes)", last],
         "end,")
@@ -41,12 +44,12 @@ class Command:
     def lua(self, label: str, replies: str) -> list[str]:
         if self.amount is not None:
             target = 'aggregate = NAME .. "_total", command = "add",'
-            payload = f"account = key, amount = {self.amount}"
+            payload = f"{{ account = key, amount = {self.amount}, reason = WORDS.rejections[key] }}"
         else:
             target = f'to = NAME .. "_out", command = "{label}",'
             target += f' timeout = "{self.timeout}m", {replies}' if self.timeout else ""
-            payload = "number = number"
-        return [target, function("message", f'"{label}"', self.body, f"return {{ {payload} }}")]
+            payload = effects.PAYLOAD
+        return [target, function("message", f'"{label}"', self.body, f"return {payload}")]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -125,6 +128,8 @@ class Round(NamedTuple):
     compensation_sends: int = 0
     succeeded: bool = False
     declined: bool = False  # since the command was last sent
+    rejected: bool = False  # the latest local command or compensation
+    orders: tuple[tuple[str, bool], ...] = ()  # of operators, and whether for the compensation
 
 
 def awaited(rounds: list[Round]) -> int | None:
@@ -145,7 +150,7 @@ class Turn:
         return self.call.data
 
     def run(self, label: str, body: Body) -> None:
-        self.call.notes = [label, self.call.message.number, self.call.attempt]
+        self.call.notes = [label, self.call.message.number, self.call.attempt, *self.call.content()]
         run_all(body, self.call)
         self.call.data.notes.append(self.call.notes)
 
@@ -165,16 +170,27 @@ class Turn:
         if not earlier:
             self.run(label, command.body)
             if command.amount is None:  # a resend finds this message still in the outbox
-                self.call.data.published.append([label, self.call.message.number])
+                self.call.data.published.append(
+                    [label, self.call.message.number, *self.call.content()])
         wait = max(command.timeout or SECOND, self.saga.retry.delay(earlier) if earlier else 0)
         self.call.data.deadlines[STEP_DEADLINE] = Deadline(self.call.world.now + wait, TIMEOUT)
         if command.amount is None:
             if not command.timeout:
                 self.confirm(index)
-        elif effects.add_to(self.call.data.totals, command.amount) != "rejected":
+            return
+        rejected = effects.add_to(self.call.data.totals, command.amount) == "rejected"
+        self.rounds[index] = self.rounds[index]._replace(rejected=rejected)
+        if not rejected:
             self.confirm(index)
         elif not undoes:
             self.decline(index)
+
+    def note_order(self, index: int, action: str) -> None:
+        """A repeated order replaces the earlier one."""
+        item = self.rounds[index]
+        order = action, item.state in AWAITS_CONFIRMATION
+        self.rounds[index] = item._replace(
+            orders=(*(other for other in item.orders if other != order), order))
 
     def forward(self) -> None:
         if len(self.rounds) == len(self.saga.steps):
@@ -300,6 +316,8 @@ class StepModel(SagaModel):
             return
         turn, index = self.turn(key, message, attempt, data), awaited(data.rounds)
         assert index is not None
+        if message != TIMEOUT:
+            turn.note_order(index, "retry" if message == RETRY else "confirm")
         {TIMEOUT: turn.time_out, RETRY: turn.send, CONFIRM: turn.confirm}[message](index)
         following = turn.result().deadlines.get(STEP_DEADLINE)
         if following and self.is_due(following) and (
@@ -317,6 +335,19 @@ class StepModel(SagaModel):
         data.deadlines[STEP_DEADLINE] = Deadline(self.world.now,
                                                  CONFIRM if "step" in arguments else RETRY)
         return self.request("call", action, arguments)
+
+    def shown(self, key: str) -> list[object]:
+        """The operators' actions and the reason of each round, as tools.lua reads them."""
+        rejection = self.world.words.rejections[key]
+
+        def reason(item: Round) -> object:
+            if not item.rejected or item.state in ("SUCCEEDED", "COMPENSATED"):
+                return ANY
+            shortened = [rejection[:end] + "..." for end in range(REASON_KEPT, len(rejection))]
+            return OneOf((rejection, *shortened)) if item.orders else rejection
+
+        return [[[list(order) for order in item.orders], reason(item)]
+                for item in sorted(self.data[key].rounds, key=lambda item: int(item.step.number))]
 
     def predict(self, facts: Facts) -> None:
         super().predict(facts)

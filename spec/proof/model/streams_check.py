@@ -2,22 +2,26 @@
 
 import json
 import pathlib
+import re
 import subprocess
 import tempfile
 
+import awkward
 import product
 from archive_readers import ArchiveReaders
 from backlogs import Backlogs
 from streams import Check
 
 LENGTH = 200
+# The ids of the streams, sagas and families, which get awkward text.
+TOKEN = re.compile(r'"([sfetp]\d+)"')
 
 
-def drive(target: product.Target, model: str, checks: list[Check],
-          batch: int) -> tuple[list[object], str]:
+def drive(target: product.Target, model: str, checks: list[Check], batch: int,
+          seed: str) -> tuple[list[object], str]:
     with tempfile.TemporaryDirectory(prefix="moontide-model-") as name:
         folder = pathlib.Path(name)
-        environment = product.variables(target, folder)
+        environment = product.variables(target, folder) | target.spelling(seed)
         (folder / "handlers").mkdir()
         (folder / "handlers/app.lua").write_text((product.HERE / f"{model}_app.lua").read_text())
         (folder / "plan.json").write_text(json.dumps([step for step, _ in checks]))
@@ -27,7 +31,7 @@ def drive(target: product.Target, model: str, checks: list[Check],
         done = subprocess.run(
             [target.program, "lua", str(product.HERE / f"{model}_driver.lua"), name], cwd=folder,
             capture_output=True, text=True, env=environment, timeout=product.TIME_LIMIT)
-    return [json.loads(line)[0] for line in done.stdout.splitlines()], done.stderr[-1500:]
+    return [json.loads(line)[0] for line in done.stdout.split("\n")[:-1]], done.stderr[-1500:]
 
 
 def check(target: product.Target, model: str, seed: int, number: int) -> list[str]:
@@ -35,8 +39,11 @@ def check(target: product.Target, model: str, seed: int, number: int) -> list[st
     swaps = not target.server.startswith("jdbc:")
     checks = (Backlogs(f"{seed}/{number}", swaps).history() if model == "backlogs"
               else ArchiveReaders(f"{seed}/{number}", swaps).history(LENGTH))
+    own = f"{seed}/{model}/{number}"
+    tokens = sorted(set(TOKEN.findall(json.dumps([step for step, _ in checks]))))
+    checks = awkward.substituted([*checks, (["changes"], [])], target.draw(own, "key", tokens))
     seen, log = drive(target.sized(f"{seed}/{model}", number), model, checks,
-                      (1, 3, 5000)[number % 3])
+                      (1, 3, 5000)[number % 3], own)
     for index, ((step, expected), result) in enumerate(zip(checks, seen)):
         if result == expected:
             continue

@@ -2,10 +2,11 @@
 -- Usage: moontide lua streams_driver.lua FOLDER
 local moontide = require "moontide"
 local testing = require "moontide.testing"
+local spelling = dofile((arg[0]:gsub("[^/]*$", "spelling.lua", 1)))
 
 local folder = arg[1]
 local plan = moontide.json.decode(assert(io.open(folder .. "/plan.json")):read "*a")
-local host = testing.host { app = folder, database = testing.database() }
+local host = spelling.install(testing.host { app = folder, database = testing.database() })
 local steps = {}
 
 -- The model's word for each error.
@@ -207,6 +208,10 @@ function steps.diff()
   local counts = host:call("projections.diff", { projection = "balances" }).tables[1]
   return counts.changed + counts.added + counts.removed == 0
 end
+
+--- Every archive has been restored by now.
+---@return table[]
+function steps.changes() return spelling.changes(host, { "EVENT_STORE", "cart_events" }) end
 
 -- The next three steps first let the host poll the source.
 

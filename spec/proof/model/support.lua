@@ -6,7 +6,24 @@ local support = {}
 local BROKEN_AMOUNT = 13
 
 local t, optional = moontide.types, { optional = true }
-local ARGS = { account = t.text(), amount = t.integer(), free = t.boolean(optional), at = t.timestamp(optional) }
+local ARGS = { account = t.text(), amount = t.integer(), reason = t.text { max = 1000 }, free = t.boolean(optional),
+  at = t.timestamp(optional) }
+
+--- Returns the texts of a message. Its `data` is in the payload or else in the metadata.
+---@param event table
+---@param words table
+---@return string text, table data
+function support.content(event, words)
+  local name = words.names[event.payload.value + 1]
+  return event.payload.text, { [name] = (event.payload.data or event.metadata)[name] }
+end
+
+--- The location of this function marks an error as planned.
+---@param text string
+---@param permanent boolean
+function support.fail(text, permanent)
+  error(permanent and moontide.permanent(text) or text)
+end
 
 --- One instant, in several spellings.
 ---@param number integer
@@ -59,8 +76,8 @@ end
 ---@return string
 function support.rows(ctx, name, key)
   local texts = {}
-  for i, row in ipairs(ctx:query("SELECT slot, amount, tag FROM " .. name .. " WHERE k = ? ORDER BY slot", key)) do
-    texts[i] = ("%d:%d:%s"):format(row.slot, row.amount, tostring(row.tag))
+  for i, row in ipairs(ctx:query("SELECT * FROM " .. name .. " WHERE k = ? ORDER BY slot", key)) do
+    texts[i] = ("%d:%d:%s:%s"):format(row.slot, row.amount, tostring(row.tag), row.label)
   end
   return table.concat(texts, " ")
 end
@@ -69,7 +86,7 @@ end
 ---@param notes any[]
 ---@param name string
 ---@param path integer
----@param value integer
+---@param value table
 function support.request(ctx, notes, name, path, value)
   local json = { consumer = name, delivery = ctx.delivery_id, value = value }
   support.note(notes, ctx:http { url = "https://service.test", path = { path }, json = json }.json)
@@ -102,7 +119,7 @@ end
 ---@param kind integer
 ---@return table
 function support.typed(name, kind)
-  local fields = { number = moontide.types.integer(), value = moontide.types.integer() }
+  local fields = { number = moontide.types.integer(), value = moontide.types.integer(), text = t.text() }
   return moontide.event_type(name .. ".T" .. kind) {
     store = "typed", recorded = true, table = ("typed_%s_t%d"):format(name, kind), fields = fields,
   }
@@ -111,19 +128,24 @@ end
 ---@param ctx table
 ---@param event_type string
 ---@param key string
+---@param metadata table
 ---@param payload table
 ---@param options table
-function support.enqueue(ctx, event_type, key, payload, options)
-  options.key = key
+function support.enqueue(ctx, event_type, key, metadata, payload, options)
+  options.key, options.metadata = key, metadata
   ctx:emit(event_type, payload, options)
 end
 
+--- Emits the job's kind, plus 3 if the job has expired.
 ---@param name string
+---@param words table
 ---@return function
-function support.on_failed(name)
+function support.on_failed(name, words)
   return function(event, failure, ctx)
-    local payload = { number = event.payload.number, value = failure.class == "expired" and 1 or 0 }
-    ctx:emit(name .. "." .. event.type:sub(-1), payload, { key = event.key })
+    local text, data = support.content(event, words)
+    local payload = { number = event.payload.number, value = event.payload.value, text = text, data = data }
+    local kind = event.type:sub(-1) + (failure.class == "expired" and 3 or 0)
+    ctx:emit(name .. "." .. kind, payload, { key = event.key, metadata = data })
   end
 end
 
@@ -153,11 +175,11 @@ end
 ---@return function
 local function add(event_type, stream)
   return function(state, args)
-    if args.amount == BROKEN_AMOUNT then error "planned" end
+    if args.amount == BROKEN_AMOUNT then error("broken", 0) end
     local amount = args.free and 0 or args.amount
     local total = (state.total or 0) + amount
-    if total < 0 then return moontide.reject "rejected" end
-    return moontide.event(event_type, { account = args.account, amount = amount, total = total },
+    if total < 0 then return moontide.reject(args.reason) end
+    return moontide.event(event_type, { account = args.account, amount = amount, total = total, reason = args.reason },
       stream and { aggregate_type = stream, aggregate_id = args.account })
   end
 end

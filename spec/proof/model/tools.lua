@@ -1,5 +1,5 @@
---- Runs `read --history`, the testing kit and exported dead letters at the end of a history.
--- tools.py predicts the first two functions. The others are compared with the host itself.
+--- Runs `read --history`, `sagas show`, the testing kit and exported dead letters at the end of a history.
+-- tools.py predicts the first three functions. The others are compared with the host itself.
 local moontide = require "moontide"
 local testing = require "moontide.testing"
 
@@ -63,6 +63,21 @@ function Tools:project(consumer, _, name, events)
   return moontide.object(testing.project({ file = self:script(consumer), name = name, handlers = {} }, events))
 end
 
+--- Returns the operators' actions and the reason of each round of a saga's steps.
+---@param consumer string
+---@param key string
+---@return table[]
+function Tools:shown(consumer, key)
+  local rows, rounds = self.host:call("sagas.show", { type = consumer, id = key }).steps, {}
+  table.sort(rows, function(a, b) return a.step < b.step or a.step == b.step and a.round < b.round end)
+  for i, row in ipairs(rows) do
+    local actions = moontide.array()
+    for j, item in ipairs(row.operator or {}) do actions[j] = { item.action, item.compensation } end
+    rounds[i] = { actions, row.failure_reason }
+  end
+  return rounds
+end
+
 --- Given the earlier events of a stream, the command must return its last event again.
 function Tools:given()
   local streams, names = {}, {}
@@ -82,7 +97,7 @@ function Tools:given()
     local declaration = { file = self:script(consumer), kind = "aggregate", by_tags = kind == "decided",
       name = kind == "decided" and consumer .. "_decision" or name, command_functions = { add = true } }
     local agrees, reason = pcall(function()
-      local args = { account = last.payload.account, amount = last.payload.amount }
+      local args = { account = last.payload.account, amount = last.payload.amount, reason = last.payload.reason }
       testing.given(declaration, earlier):when(declaration.by_tags and declaration.name or "add", args)
         :emits(moontide.event(last.type, last.payload))
     end)

@@ -1,4 +1,4 @@
-"""The results of `read --history` and `testing.project`. tools.lua runs the tools."""
+"""The results of `read --history`, `testing.project` and `sagas show`. tools.lua runs the tools."""
 
 from collections.abc import Iterable
 
@@ -7,13 +7,15 @@ from facts import Facts
 from projections import KeyedModel
 from side_by_side import Versions
 from state import Data, Failure, World
+from steps import StepModel
 
 
 class Replay:
     """Applies events in memory with the current scripts, each as a first attempt."""
 
     def __init__(self, model: KeyedModel, version: int) -> None:
-        self.model = model.projection.version_model(World(model.world.dialect, version=version))
+        self.model = model.projection.version_model(
+            World(model.world.dialect, model.world.words, version=version))
         self.states: dict[str, Data] = {}
 
     def apply(self, key: str, event: Event) -> str:
@@ -54,15 +56,18 @@ def projected(model: KeyedModel, version: int) -> tuple[list[object], dict[str, 
         states = {key: replay.state(key) for key in replay.states}
         events.append({"aggregate_type": event.source, "aggregate_id": event.stream,
                        "type": f"{event.source}.{event.message.kind}",
-                       "payload": {"number": event.message.number, "value": event.message.value,
-                                   "first": event.first, "second": event.second}})
+                       "payload": event.payload | model.world.words.payload(*event.message[1:])})
     return events, dict(states)
 
 
 def predict(models: Iterable[Model], version: int, facts: Facts) -> list[Step]:
-    """Adds the facts of a case's keyed projections, and returns the calls that observe them."""
+    """Adds the facts of keyed projections and steps, and returns the calls that observe them."""
     calls: list[Step] = []
     for versions in models:
+        if isinstance(versions, StepModel):
+            for key in versions.data:
+                facts[versions.name, "shown", key] = versions.shown(key)
+                calls.append(["shown", versions.name, key])
         if not isinstance(versions, Versions) or not isinstance(versions.live, KeyedModel):
             continue
         model, name = versions.live, versions.current_name()

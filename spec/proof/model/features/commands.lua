@@ -5,7 +5,7 @@ local kit = require "kit"
 
 local SCRIPT = [[
 local function add(state, args)
-  if args.reject then return moontide.reject("no", { total = state.total }) end
+  if args.reject then return moontide.reject(args.reject, { total = state.total, data = args.data }) end
   assert(not args.fail, "planned")
   return args.events
 end
@@ -20,9 +20,9 @@ return {
     commands = { store = { args = $fields, run = function(_, args) return moontide.event("Stored", args) end } } },
 }]]
 
-local IDS, record = { "a", "b" }, fields.record()
+local IDS, record = kit.words("key", { "a", "b" }), fields.record()
 local values, serial, actions = { factor = 1, fields = fields.declare_all(record.members) }, 0, {}
-local streams = { a = { sum = 0, count = 0 }, b = { sum = 0, count = 0 } }
+local streams = { [IDS[1]] = { sum = 0, count = 0 }, [IDS[2]] = { sum = 0, count = 0 } }
 kit.script(SCRIPT, values)
 local host = kit.start { strict = true }
 
@@ -43,15 +43,17 @@ end
 
 function actions.accept()
   local id, args, expected = kit.pick(IDS), { events = {} }, {}
-  local options = { id = new_id(), metadata = { user = "u", correlation_id = kit.maybe "chain" } }
+  local user, by_command, by_event = unpack(kit.words("json", { "user", "u", "own" }))
+  local options = { id = new_id(),
+    metadata = { [user] = by_command, correlation_id = kit.maybe(kit.word("key", "chain")) } }
   for i = 1, math.random(0, 4) do
-    local other, own, n = kit.maybe(kit.pick(IDS), 0.3), kit.maybe { user = "own" }, math.random(9)
+    local other, own, n = kit.maybe(kit.pick(IDS), 0.3), kit.maybe { [user] = by_event }, math.random(9)
     args.events[i] = { type = "Added", payload = { n = n }, metadata = own, aggregate_id = other,
       aggregate_type = other and "thing", occurred_at = kit.maybe(kit.in_minutes(-n)) }
     expected[i] = { type = "Added", revision = 1, payload = { n = n }, aggregate_type = "thing",
       aggregate_id = other or id,
       sequence = note(other or id, n), occurred_at = args.events[i].occurred_at or host:now(), metadata = {
-        user = own and "own" or "u", causation_id = options.id,
+        [user] = own and by_event or by_command, causation_id = options.id,
           correlation_id = options.metadata.correlation_id or options.id } }
   end
   local first = host:command("thing", id, "add", args, options)
@@ -61,15 +63,16 @@ function actions.accept()
   for i, event in ipairs(expected) do kit.has(args, event, first.events[i]) end
   kit.has("a repeat", { repeated = true, events = first.events }, host:command("thing", id, "add", args, options))
   kit.refused(options.id, "command", "thing", id, "other", args, options)
-  kit.refused(options.id, "command", "thing", "c", "add", args, options)
+  kit.refused(options.id, "command", "thing", "other", "add", args, options)
 end
 
 function actions.reject()
   local id, options = kit.pick(IDS), { id = new_id() }
-  local details = { total = streams[id].sum * values.factor }
+  local reason = kit.word("rejection", "no" .. serial)
+  local details = { total = streams[id].sum * values.factor, data = kit.member(reason) }
   for _, repeated in ipairs { false, true } do
-    kit.has("a rejection", { outcome = "rejected", reason = "no", details = details, repeated = repeated },
-      host:command("thing", id, "add", { reject = true }, options))
+    kit.has("a rejection", { outcome = "rejected", reason = reason, details = details, repeated = repeated },
+      host:command("thing", id, "add", { reject = reason, data = details.data }, options))
     kit.append(id, "Added", { old = 2 }, { revision = 0 })
     note(id, 2)
   end
@@ -111,7 +114,7 @@ function actions.expect_version()
   local id = kit.pick(IDS)
   local last = streams[id].count - 1
   local expected = kit.pick { last, last, last + 1, "none" }
-  kit.command(("command thing %s add --expected %s '%s'"):format(id, expected,
+  kit.command(("command --expected %s -- thing '%s' add '%s'"):format(expected, id:gsub("'", "'\\''"),
     moontide.json.encode { events = { { type = "Added", payload = { n = 1 } } } }))
   if expected == last then note(id, 1) end
 end

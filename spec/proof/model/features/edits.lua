@@ -5,7 +5,7 @@ kit.script [[
 return { moontide.projection "first" { on = { Added = note } },
   moontide.projection "second" { on = { Added = note } } }]]
 
-local KEYS = { "a", "b", "c" }
+local KEYS = kit.words("key", { "a", "b", "c" })
 local host, tables, count, actions = kit.start(), { first = {}, second = {} }, 0, {}
 host.core:live()
 

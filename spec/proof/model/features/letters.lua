@@ -39,10 +39,12 @@ end
 
 function actions.append()
   for _ = 1, 5 do
-    local payload = { keys = { unpack(kit.shuffled { "x", "y", "z", "w" }, math.random(2, 4)) }, needs = {} }
+    local payload = { keys = { unpack(kit.shuffled { "x", "y", "z", "w" }, math.random(2, 4)) }, needs = {},
+      data = kit.member(tostring(#letters % 5)) }
     for _, key in ipairs { "", "x", "y" } do payload.needs[key] = kit.maybe(version + math.random(#key + 1), 0.35) end
-    local stream, event_type = kit.pick { "s1", "s2" }, kit.pick { "A", "B" }
-    local options = { metadata = kit.maybe { a = "é" }, revision = math.random(0, 2), occurred_at = kit.in_minutes(-7) }
+    local stream, event_type = kit.word("key", kit.pick { "s1", "s2" }), kit.pick { "A", "B" }
+    local options = { metadata = kit.maybe(kit.member(stream)), revision = math.random(0, 2),
+      occurred_at = kit.in_minutes(-7) }
     local stored = kit.append(stream, event_type, payload, options)
     deliver({ position = stored.position, type = event_type, payload = payload,
       fields = { stored.id, event_type, stream,

@@ -21,7 +21,7 @@ return {
 }]]
 
 -- "desk" with "s1" must differ from "desks" with "1".
-local PEOPLE = { "1", "s1", "2", "s2", "3" }
+local PEOPLE = { "1", "s1", unpack(kit.words("key", { "2", "s2", "3" })) }
 local host, desks, moves, answers, count, actions = kit.start(), {}, {}, {}, 0, {}
 
 function actions.move()
@@ -32,7 +32,7 @@ function actions.move()
     for _, state in pairs(desks) do free[state.desk] = nil end
     free = kit.shuffled(kit.keys(free))
     for i, person in ipairs(people) do
-      desks[person] = kit.maybe({ desk = free[i], phone = kit.maybe("p" .. free[i]) }, 0.85)
+      desks[person] = kit.maybe({ desk = free[i], phone = kit.maybe(kit.word("text", "p" .. free[i])) }, 0.85)
       kit.add(moves, person, count)
     end
     kit.append("office", "Moved", { n = count, people = people, states = desks })

@@ -36,8 +36,9 @@ local host, ids, handled = kit.start(), {}, {}
 ---@return table[] requests
 local function leave_work(name)
   for i = 1, math.random(2, 4) do
-    kit.append(name .. "-" .. i, "Opened", { name = name })
-    host:emit("Job", { name = name }, { key = name .. "-" .. i })
+    local key = name .. "-" .. i .. kit.word("part", name .. "-" .. i)
+    kit.append(key, "Opened", { name = name })
+    host:emit("Job", { name = name }, { key = key })
   end
   local requests = host:relay { failures = true }
   host:advance "1m"

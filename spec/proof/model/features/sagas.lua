@@ -31,7 +31,8 @@ local function saga_type(name, restart)
 end
 return { moontide.publisher "out" { to = "stdout:" }, saga_type("again", true), saga_type "once" }]]
 
-local IDS, TYPES = { "p1", "p2", "q1" }, { "again", "once" }
+local PART = kit.word("part", "p")
+local IDS, TYPES = { "p1" .. PART, "p2" .. PART, "q1" .. kit.word("part", "q") }, { "again", "once" }
 local revision, sagas, requests, ignored, serial, actions = 0, {}, {}, {}, 0, {}
 kit.script(SCRIPT, { revision = revision })
 local host = kit.start { sagas = { keep = "10d" } }
@@ -52,6 +53,12 @@ local function send(event_type, payload, id)
   kit.append(id, event_type, payload)
   return find(function(saga) return saga.id == id and saga.state == "active" end)
 end
+
+--- A search ignores the case of ASCII letters.
+---@param id string
+---@param text string?
+---@return boolean
+local function contains(id, text) return id:lower():find((text or ""):lower(), 1, true) ~= nil end
 
 --- No two deadlines of a saga are due at the same time.
 ---@return integer seconds
@@ -142,11 +149,11 @@ end
 
 function actions.change_deadlines()
   local filter = { type = kit.maybe(kit.pick(TYPES)), name = kit.pick { "a", "b" }, status = kit.maybe "PENDING",
-    text = kit.maybe("p", 0.3), due_before = kit.maybe(kit.in_minutes(100), 0.3) }
+    text = kit.maybe("1" .. PART, 0.3), due_before = kit.maybe(kit.in_minutes(100), 0.3) }
   local expected, seen, verb = {}, {}, kit.pick { "fire", "delete" }
   for key, saga in pairs(sagas) do
     local deadline = saga.deadlines[filter.name]
-    if deadline and saga.type == (filter.type or saga.type) and saga.id:find(filter.text or "")
+    if deadline and saga.type == (filter.type or saga.type) and contains(saga.id, filter.text)
       and deadline[1] < (filter.due_before or "9") then
       expected[key] = { deadline[1] }
       saga.deadlines[filter.name] = verb == "fire" and { host:now(), deadline[2] } or nil
@@ -194,7 +201,7 @@ local function check()
   host:run()
   find(check_saga)
   local filter = { type = kit.maybe(kit.pick(TYPES)), state = kit.maybe(kit.pick { "active", "completed" }),
-    text = kit.maybe("q1", 0.2), [kit.pick { "since", "until" }] = kit.maybe(kit.in_minutes(-90)) }
+    text = kit.maybe(IDS[3], 0.2), [kit.pick { "since", "until" }] = kit.maybe(kit.in_minutes(-90)) }
   local function name(saga) return saga.type .. saga.id end
   kit.same(filter, kit.collect(find(function(saga)
     return saga.type == (filter.type or saga.type) and saga.state == (filter.state or saga.state)

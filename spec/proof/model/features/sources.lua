@@ -1,5 +1,6 @@
 --- Another program's table with gaps, late and invalid rows, and restores (docs/guide/sources.md).
 local kit = require "kit"
+local spelling = require "spelling"
 
 local SCRIPT = [[
 return {
@@ -24,10 +25,14 @@ end
 
 --- The key follows from the position, so a restore repeats both.
 ---@param position integer
+---@return string
+local function key_of(position) return kit.word("key", "k" .. position % 4) end
+
+---@param position integer
 local function insert(position)
   count = count + 1
-  local row = { key = "k" .. position % 4, n = count }
-  host:query("REPLACE INTO shop VALUES (?, ?, 'Added', ?)", position, row.key, ('{"n":%d}'):format(count))
+  local row = { key = key_of(position), n = count }
+  host:query("REPLACE INTO shop VALUES (?, ?, 'Added', ?)", position, row.key, spelling.write { n = count })
   rows[position], last = row, math.max(last, position)
   kit.add(lists, row.key, count)
   kit.add(mails, row.key, count)
@@ -64,7 +69,7 @@ end
 
 function actions.correct_row()
   local position = last + 1
-  host:query("INSERT INTO shop VALUES (?, ?, 'Added', CAST(x'7bff' AS TEXT))", position, "k" .. position % 4)
+  host:query("INSERT INTO shop VALUES (?, ?, 'Added', CAST(x'7bff' AS TEXT))", position, key_of(position))
   -- An update of one of the newest rows would look like a restore.
   last = last + 40
   insert(last)

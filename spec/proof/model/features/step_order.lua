@@ -60,7 +60,7 @@ local function deploy()
 end
 
 for number = 1, 8 do
-  sagas[number] = { id = "o" .. number, sent = "", answered = true }
+  sagas[number] = { id = kit.word("key", "o" .. number), sent = "", answered = true }
   kit.append(sagas[number].id, "Placed", { order = sagas[number].id })
   check()
   deploy()

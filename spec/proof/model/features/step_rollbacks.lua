@@ -45,7 +45,7 @@ end
 
 function actions.place()
   for _ = 1, 4 do
-    local order = { id = "O-" .. #orders }
+    local order = { id = kit.word("key", "O-" .. #orders) }
     orders[#orders + 1] = order
     kit.append(order.id, "Placed", { order = order.id })
     continue(order)

@@ -25,8 +25,9 @@ local function show() return host:call("sagas.show", { type = "order", id = orde
 ---@param command_id string?
 local function give(event_type, command_id)
   local chain = command_id == nil and order.chain or kit.maybe(order.chain) -- a reply need not echo it
-  kit.append(order.id, event_type, { order = order.id },
-    { metadata = { command_id = command_id, causation_id = kit.maybe(command_id), correlation_id = chain } })
+  local metadata = kit.member(event_type)
+  metadata.command_id, metadata.causation_id, metadata.correlation_id = command_id, kit.maybe(command_id), chain
+  kit.append(order.id, event_type, { order = order.id }, { metadata = metadata })
 end
 
 --- Returns the row of a step's round in the history, after setting these members.
@@ -156,7 +157,8 @@ local courses = {
 
 for _ = 1, 2 do
   for _, course in ipairs(kit.shuffled(courses)) do
-    order = { id = kit.pick { "a", "b", "c" }, chain = moontide.uuid(host:now()), rows = {}, ids = {} }
+    order = { id = kit.word("key", kit.pick { "a", "b", "c" }), chain = moontide.uuid(host:now()),
+      rows = {}, ids = {} }
     give "Placed"
     expect("Pay", 1, 0, "SENT")
     if kit.maybe(true) then
@@ -167,7 +169,7 @@ for _ = 1, 2 do
     kit.same("the messages at the end", {}, host:relay())
     check_history()
     kit.has("the end", { state = "completed", outcome = outcome, deadlines = {} }, show())
-    kit.refused(order.id, "call", "sagas.retry", { type = "order", id = order.id })
+    kit.refused(order.id:sub(1, 40), "call", "sagas.retry", { type = "order", id = order.id })
     outcomes[order.id] = outcome
     kit.same(outcome, kit.collect(kit.keys(outcomes), function(id) return outcomes[id] == outcome and id end),
       kit.collect(kit.list("sagas.list", "sagas", { outcome = outcome }), "id"))

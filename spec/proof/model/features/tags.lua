@@ -1,5 +1,6 @@
 --- A decision sees exactly the matching events while tags are added, changed and pruned (docs/guide/decisions.md).
 local kit = require "kit"
+local spelling = require "spelling"
 
 local SCRIPT = [[
 return {
@@ -14,6 +15,8 @@ local MEMBERS = { '"a"', '{ "a", "b" }', '"b"' }
 local values, events, actions = { x = MEMBERS[1], extra = "nil", shift = 0 }, {}, {}
 kit.script(SCRIPT, values)
 local host = kit.start()
+kit.edits_events = true
+local ADA, OTHER = kit.word("key", "Ada"), kit.word("key", "ada")
 
 ---@param event table
 ---@param item table
@@ -43,7 +46,7 @@ function actions.append()
     local event_type = kit.pick { "A", "B" }
     local old = event_type == "A" and kit.maybe { revision = 0 } or nil
     local payload = { n = #events + 1, [old and "old" or "a"] = math.random(3), b = { math.random(3), kit.maybe(2) },
-      inner = { y = kit.maybe(kit.pick { "Ada", "ada" }, 0.8) } }
+      inner = { y = kit.maybe(kit.pick { ADA, OTHER }, 0.8) } }
     events[payload.n] = { type = event_type, payload = payload }
     kit.append("s" .. math.random(3), event_type, payload, old)
   end
@@ -78,9 +81,8 @@ end
 --- An edited event is found only after a new backfill.
 function actions.index_again()
   local payload = kit.pick(events).payload
-  payload.inner.y = payload.inner.y == "Ada" and "ada" or "Ada"
-  host:query("UPDATE EVENT_STORE SET payload = json_set(payload, '$.inner.y', ?) WHERE global_position = ?",
-    payload.inner.y, payload.n)
+  payload.inner.y = payload.inner.y == ADA and OTHER or ADA
+  host:query("UPDATE EVENT_STORE SET payload = ? WHERE global_position = ?", spelling.write(payload), payload.n)
   host:call("tags.index", { again = true })
 end
 
@@ -91,11 +93,11 @@ kit.perform(actions, 3, function()
     local query = {}
     for i = 1, math.random(2) do
       local x = kit.maybe(math.random(3), 0.7)
-      query[i] = { tags = { x = x, y = kit.maybe("Ada", x and 0.4 or 1) },
+      query[i] = { tags = { x = x, y = kit.maybe(ADA, x and 0.4 or 1) },
         types = kit.maybe({ kit.pick { "A", "B" } }, 0.3) }
     end
     kit.same(query, select_events(query), host:decide("look", { query = query }).details.seen or {})
   end
-  kit.same("the events with two tags", select_events { { tags = { x = 2, y = "ada" } } },
-    kit.collect(kit.events { tag = { "x=2", "y=ada" } }, "position"))
+  kit.same("the events with two tags", select_events { { tags = { x = 2, y = OTHER } } },
+    kit.collect(kit.events { tag = { "x=2", "y=" .. OTHER } }, "position"))
 end)

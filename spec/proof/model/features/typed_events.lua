@@ -36,7 +36,8 @@ local host = kit.start()
 local function draw()
   count = count + 1
   local given, canonical = fields.value(record)
-  local options = { id = moontide.uuid("e" .. count), key = "k" .. count, metadata = kit.maybe { n = count },
+  local options = { id = moontide.uuid("e" .. count), key = kit.word("key", "k" .. count),
+    metadata = kit.maybe { n = kit.member(tostring(count)) },
     occurred_at = kit.maybe(kit.in_minutes(-count)) }
   kit.add(events, options.key,
     { id = options.id, payload = canonical, metadata = options.metadata,
@@ -58,7 +59,7 @@ end
 function actions.emit_in_handler()
   local _, options, event = draw()
   local cause = kit.append("s", "Wanted", { payload = event.payload, options = options }).id
-  event.metadata = { n = event.metadata and count, causation_id = cause, correlation_id = cause }
+  event.metadata = { n = event.metadata and event.metadata.n, causation_id = cause, correlation_id = cause }
   host:run()
 end
 

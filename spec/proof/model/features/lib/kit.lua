@@ -1,12 +1,36 @@
 --- Functions that the models of features share. The working folder is that of the application.
 local moontide = require "moontide"
 local testing = require "moontide.testing"
+local spelling = require "spelling"
 
 local json = moontide.json
 -- Each script begins with this line. `note` is a handler that lists the numbers of its events.
 local HEAD = 'local moontide = require "moontide" local t = moontide.types local function note(state, event) '
   .. "state.seen = state.seen or {} table.insert(state.seen, event.payload.n) end "
 local kit = { START = "2030-01-01T00:00:00.000000Z" }
+
+local pool, taken = json.decode(assert(io.open "words.json"):read "*a"), {}
+
+--- Returns the awkward text that stands for a token. It uses no random numbers, so it does not change the history.
+---@param place string one of awkward.py
+---@param token string? the result if the place has no text left
+---@return string?
+function kit.word(place, token)
+  if not token then return nil end
+  local name = place .. " " .. token
+  taken[name] = taken[name] or table.remove(pool[place]) or token
+  return taken[name]
+end
+
+---@param place string
+---@param tokens string[]
+---@return string[]
+function kit.words(place, tokens) return kit.collect(tokens, function(token) return kit.word(place, token) end) end
+
+--- Returns an object with an awkward name and value.
+---@param token string
+---@return table
+function kit.member(token) return { [kit.word("json", token)] = kit.word("json", token .. " value") } end
 
 ---@generic T
 ---@param choices T[]
@@ -141,7 +165,7 @@ function kit.start(settings)
   settings.app, settings.database = ".", "sqlite:model.db"
   settings.now = kit.host and kit.host:now() or kit.START
   if kit.host then kit.host.core:close() end
-  kit.host = testing.host(settings)
+  kit.host = spelling.install(testing.host(settings))
   return kit.host
 end
 
