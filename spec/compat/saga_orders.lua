@@ -66,8 +66,9 @@ dialect.each(function(database)
     give("cancelled", "Voided")
     give("former", "Paid", steps("former")[1].command_id)
     give("fresh", "Paid", steps("fresh")[2].command_id)
-    after_old_host {
-      "COMPENSATED COMPENSATING", "REPLACED SUCCEEDED SENT", "REPLACED SUCCEEDED SENT", "SUCCEEDED SENT" }
+    -- A success of the former message replaces the new one. Version 0.5.0 applies it to the newest round instead.
+    after_old_host { "COMPENSATED COMPENSATING", (EXECUTES and "REPLACED " or "") .. "REPLACED SUCCEEDED SENT",
+      "REPLACED SUCCEEDED SENT", "SUCCEEDED SENT" }
   end)
 
   it("gets only orders that it can execute, and derives the same delivery ids in a new database", function()
