@@ -11,6 +11,7 @@ import product
 from archive_readers import ArchiveReaders
 from backlogs import Backlogs
 from streams import Check
+from wording import ALIAS_PREFIX
 
 LENGTH = 200
 # The ids of the streams, sagas and families, which get awkward text.
@@ -41,7 +42,10 @@ def check(target: product.Target, model: str, seed: int, number: int) -> list[st
               else ArchiveReaders(f"{seed}/{number}", swaps).history(LENGTH))
     own = f"{seed}/{model}/{number}"
     tokens = sorted(set(TOKEN.findall(json.dumps([step for step, _ in checks]))))
-    checks = awkward.substituted([*checks, (["changes"], [])], target.draw(own, "key", tokens))
+    # The ids `p1`, `p2` and so on belong to a saga with associations, which reserves a prefix.
+    texts = {token: text for token, text in target.draw(own, "key", tokens).items()
+             if not (token.startswith("p") and text.startswith(ALIAS_PREFIX))}
+    checks = awkward.substituted([*checks, (["changes"], [])], texts)
     seen, log = drive(target.sized(f"{seed}/{model}", number), model, checks,
                       (1, 3, 5000)[number % 3], own)
     for index, ((step, expected), result) in enumerate(zip(checks, seen)):
