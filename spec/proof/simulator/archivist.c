@@ -3,8 +3,10 @@
 #include "app/command/append_batch.h"
 #include "app/deploy/apply/closing_prepare.h"
 #include "app/ops/ops.h"
+#include "awkward.h"
 #include "base/backoff.h"
 #include "chance.h"
+#include "draft.h"
 #include "front/features.h"
 #include "observer.h"
 #include "refusal.h"
@@ -74,20 +76,21 @@ static void sell(struct archivist *a)
     struct append_batch batch = {.events = events, .results = results};
     const int sales = 1 + chance_below(SALES_MOST);
     const bool closes = !chance_one_in(3);
-    char key[16], payloads[SALES_MOST + 1][32];
+    char till[16];
     struct diag diag;
     size_t bad;
 
-    (void)snprintf(key, sizeof(key), "t%d", all->tills - chance_below(2));
+    (void)snprintf(till, sizeof(till), "t%d", all->tills - chance_below(2));
     all->tills += closes;
     for (int i = 0; i < sales + closes; i++) {
-        (void)snprintf(payloads[i], sizeof(payloads[i]), "{\"n\":%d}",
-                       FIRST_NUMBER + all->numbers++);
-        events[batch.count++] = (struct append_event){
-            .aggregate_type = TEXT_LITERAL("till"),
-            .aggregate_id = text_of(key),
-            .type = text_of(i < sales ? "Sold" : MESSAGE_CLOSED),
-            .payload = text_of(payloads[i])};
+        struct draft draft = draft_begin(FIRST_NUMBER + all->numbers++,
+                                         i < sales ? "Sold" : MESSAGE_CLOSED,
+                                         awkward_key(till, AWKWARD_KEY_CHARS));
+
+        draft_add_awkward(&draft.payload);
+        draft_add_awkward(&draft.metadata);
+        draft_finish(&draft);
+        events[batch.count++] = draft_event_of(&draft, "till");
     }
     if (db_reopen(a->app.db, &diag) == STATUS_OK &&
         closing_prepare(&a->app, a->app.script, &diag) == STATUS_OK)

@@ -1,5 +1,7 @@
 #include "broker.h"
 
+#include "awkward.h"
+#include "base/json.h"
 #include "base/memory.h"
 #include "base/module.h"
 #include "chance.h"
@@ -7,11 +9,15 @@
 #include "fault.h"
 #include "observer.h"
 #include "task.h"
+#include "trace.h"
 
 #include <stdlib.h>
 
+#define ERROR_CHARS 100
+
 struct offer {
-    struct text id, type, key, payload;
+    struct text id;
+    struct draft draft;
 };
 
 struct session {
@@ -25,16 +31,12 @@ static struct {
     size_t count, acknowledged;
 } queue;
 
-void broker_offer(const char *id, const char *type, const char *key,
-                  const char *payload)
+void broker_offer(const char *id, const struct draft *draft)
 {
-    struct arena *arena = &queue.arena;
-
     queue.offers = mem_grow(queue.offers, queue.count + 1,
                             sizeof(*queue.offers));
     queue.offers[queue.count++] = (struct offer){
-        arena_copy(arena, text_of(id)), arena_copy(arena, text_of(type)),
-        arena_copy(arena, text_of(key)), arena_copy(arena, text_of(payload))};
+        arena_copy(&queue.arena, text_of(id)), *draft};
     observer_record("INSERT INTO offered (place, id) VALUES (%d, %Q)",
                     (int)queue.count, id);
 }
@@ -62,29 +64,46 @@ static enum status connect_session(void *session,
 }
 
 /* Plays the payment service of the saga "order". It declines every third order,
- * and answers each resend again. */
+ * and answers each resend again. A reply has the command's members. */
 static void reply(const struct cloudevent *command, struct arena *arena)
 {
-    const char *order = arena_string(arena, command->key);
-    const char *type = "Voided";
+    struct draft draft = {.type = "Voided",
+                          .key = arena_string(&queue.arena, command->key)};
+    struct json_value n;
     char id[80];
 
+    if (!json_find(json_first(command->payload), TEXT_LITERAL("n"), &n))
+        trace_fail("a command has no number");
+    draft.n = (int)strtol(n.raw.data, NULL, 10);
     if (text_equal(command->type, TEXT_LITERAL("Pay")))
-        type = strtol(order, NULL, 10) % 3 == 0 ? "Declined" : "Paid";
+        draft.type = draft.n % 3 == 0 ? "Declined" : "Paid";
+    /* A draft lacks the closing brace. */
+    buffer_append(&draft.payload, command->payload.data,
+                  command->payload.len - 1);
+    draft_add_awkward(&draft.metadata);
+    draft_finish(&draft);
     (void)snprintf(id, sizeof(id), "%s/%d", arena_string(arena, command->id),
                    (int)command->resend);
-    broker_offer(id, type, order, arena_string(arena, command->payload));
+    broker_offer(id, &draft);
+}
+
+static void reject(struct transport_batch *batch, struct transport_send *send)
+{
+    const char *error = awkward_text(ERROR_CHARS, AWKWARD_NO_NUL).data;
+
+    observer_record("INSERT INTO broker_errors VALUES (%Q)", error);
+    transport_set_outcome(batch, send, CONNECTOR_REJECTED, error);
 }
 
 static void accept_message(const char *destination,
                            const struct cloudevent *event, struct arena *arena)
 {
-    observer_record("INSERT INTO received (destination, id, type, key, payload)"
-                    " VALUES (%Q, %Q, %Q, %Q, %Q)",
-                    destination, arena_string(arena, event->id),
-                    arena_string(arena, event->type),
-                    arena_string(arena, event->key),
-                    arena_string(arena, event->payload));
+    observer_record(
+        "INSERT INTO received VALUES (NULL, %Q, %Q, %Q, %Q, %Q, %Q)",
+        destination, arena_string(arena, event->id),
+        arena_string(arena, event->type), arena_string(arena, event->key),
+        arena_string(arena, event->payload),
+        arena_string(arena, event->metadata));
     if (strcmp(destination, "payments") == 0)
         reply(event, arena);
 }
@@ -101,7 +120,7 @@ static enum status publish(void *arg, struct transport_batch *batch,
         if (fault == FAULT_LOSE_BEFORE)
             return outage(diag);
         if (fault == FAULT_CONFLICT) {
-            transport_set_outcome(batch, send, CONNECTOR_REJECTED, "try again");
+            reject(batch, send);
             continue;
         }
         accept_message(session->endpoint->destination, send->event,
@@ -127,10 +146,16 @@ static enum status receive(void *arg, struct transport_receipt *receipt,
         return outage(diag);
     while (session->next < queue.count && transport_has_room(receipt)) {
         const struct offer *offer = &queue.offers[session->next++];
+        const struct draft *draft = &offer->draft;
 
-        transport_add_message(receipt, offer->key, offer->payload);
+        transport_add_message(receipt, text_of(draft->key),
+                              buffer_text(&draft->payload));
         transport_add_header(receipt, TEXT_LITERAL("event-id"), offer->id);
-        transport_add_header(receipt, TEXT_LITERAL("event-type"), offer->type);
+        transport_add_header(receipt, TEXT_LITERAL("event-type"),
+                             text_of(draft->type));
+        if (draft->metadata.len > 0)
+            transport_add_header(receipt, TEXT_LITERAL("ce_metadata"),
+                                 buffer_text(&draft->metadata));
     }
     if (receipt->count > 0)
         observer_record("UPDATE offered SET delivered = 1 WHERE place <= %d",

@@ -5,8 +5,9 @@
 #ifndef SPEC_SIMULATOR_BROKER_H
 #define SPEC_SIMULATOR_BROKER_H
 
-/** Adds a message to the queue. The texts are copied. */
-void broker_offer(const char *id, const char *type, const char *key,
-                  const char *payload);
+#include "draft.h"
+
+/** Adds a finished draft to the queue. The id is copied. */
+void broker_offer(const char *id, const struct draft *draft);
 
 #endif

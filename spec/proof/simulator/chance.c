@@ -3,9 +3,9 @@
 #include <stdlib.h>
 
 /* POSIX specifies this generator, so a seed means the same on every system. */
-static unsigned short state[3];
+static unsigned short timing[3], text[3];
 
-void chance_seed(uint64_t seed)
+static void seed_stream(unsigned short state[3], uint64_t seed)
 {
     /* Spreads neighbouring seeds over the whole state. */
     seed *= UINT64_C(0x9e3779b97f4a7c15);
@@ -13,9 +13,24 @@ void chance_seed(uint64_t seed)
         state[i] = (unsigned short)(seed >> (16 * (i + 1)));
 }
 
+void chance_seed(uint64_t seed)
+{
+    seed_stream(timing, seed);
+}
+
+void chance_seed_text(uint64_t seed)
+{
+    seed_stream(text, ~seed);
+}
+
 int chance_below(int64_t limit)
 {
-    return (int)(nrand48(state) * limit >> 31);
+    return (int)(nrand48(timing) * limit >> 31);
+}
+
+int chance_text_below(int64_t limit)
+{
+    return (int)(nrand48(text) * limit >> 31);
 }
 
 bool chance_one_in(int odds)

@@ -12,4 +12,9 @@ int chance_below(int64_t limit);
 bool chance_one_in(int odds);
 void chance_fill(void *bytes, size_t size);
 
+/** Text and its spelling have a stream of their own, so that drawing them
+ * changes no delay and no fault of a seed. */
+void chance_seed_text(uint64_t seed);
+int chance_text_below(int64_t limit);
+
 #endif

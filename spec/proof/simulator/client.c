@@ -2,35 +2,97 @@
 
 #include "app/command/append_batch.h"
 #include "app/command/command_group.h"
+#include "awkward.h"
 #include "base/backoff.h"
 #include "broker.h"
 #include "chance.h"
+#include "draft.h"
 #include "observer.h"
 #include "refusal.h"
 #include "trace.h"
 
 #define GROUP_COMMANDS 4
 #define EVENTS_MAX     24
+#define LABEL_CHARS    200 /* the limit of an association's value */
+#define ID_CHARS       250 /* an inbox allows 1,000 bytes */
+#define SEATS          4
 
-struct draft {
-    int n;
-    char key[16];
-    char payload[96];
-};
+static const char *key_of(const char *prefix, int number, size_t chars)
+{
+    char name[32];
+
+    (void)snprintf(name, sizeof(name), "%s%d", prefix, number);
+    return awkward_key(name, chars);
+}
+
+static void add_key(struct draft *draft, const char *member, const char *prefix,
+                    int number, size_t chars)
+{
+    draft_add_text(&draft->payload, member,
+                   text_of(key_of(prefix, number, chars)));
+}
+
+/* A saga with associations reserves one prefix. */
+static struct text parcel_id(int n)
+{
+    static const char reserved[] = "association:";
+    const char *id = key_of("", n, AWKWARD_KEY_CHARS);
+    char name[16];
+
+    (void)snprintf(name, sizeof(name), "p%d", n);
+    if (strncmp(id, reserved, strlen(reserved)) == 0)
+        id = awkward_key_after(name, AWKWARD_KEY_CHARS);
+    return text_of(id);
+}
+
+/* Handlers store `text` in columns, and reject commands with `reason`. */
+static struct draft begin_draft(struct client *client, const char *type,
+                                int key)
+{
+    const int n = ++client->numbers;
+    const bool orders = strcmp(type, "Ordered") == 0;
+    const bool claims = strcmp(type, "Added") == 0 && n % 3 == 0;
+    struct draft draft = draft_begin(n, type,
+                                     key_of("k", key, AWKWARD_KEY_CHARS));
+
+    draft_add_text(&draft.payload, "text",
+                   awkward_text(AWKWARD_KEY_CHARS, AWKWARD_NO_NUL));
+    if (orders || claims)
+        draft_add_text(&draft.payload, "reason",
+                       awkward_text(AWKWARD_REASON_CHARS,
+                                    AWKWARD_NO_EMPTY | AWKWARD_NO_NUL));
+    if (claims)
+        add_key(&draft, "seat", "seat", n % SEATS, AWKWARD_KEY_CHARS);
+    if (orders)
+        add_key(&draft, "id", "", n, AWKWARD_KEY_CHARS);
+    if (strcmp(type, "Packed") == 0)
+        draft_add_text(&draft.payload, "id", parcel_id(n));
+    if (strcmp(type, "Packed") == 0 || strcmp(type, "Scanned") == 0)
+        add_key(&draft, "label", "label", n / 2, LABEL_CHARS);
+    draft_add_awkward(&draft.payload);
+    draft_add_awkward(&draft.metadata);
+    if (chance_text_below(4) == 0)
+        draft_add_text(&draft.metadata, "correlation_id",
+                       awkward_text(AWKWARD_KEY_CHARS, 0));
+    return draft;
+}
 
 /* With `flaky`, the first attempt of a handler fails. Releases before `needs`
- * fail permanently. */
-static void draft_event(struct client *client, struct draft *draft)
+ * fail permanently. Both raise `error`. */
+static struct draft draft_event(struct client *client, const char *type)
 {
-    bool poison = client->plan->deploys && chance_one_in(8);
+    const bool poison = client->plan->deploys && chance_one_in(8);
+    struct draft draft = begin_draft(client, type, chance_below(CLIENT_KEYS));
+    const int needs = poison ? 2 + chance_below(PLAN_RELEASES - 1) : 1;
+    const bool flaky = chance_one_in(5);
 
-    draft->n = ++client->numbers;
-    (void)snprintf(draft->key, sizeof(draft->key), "k%d",
-                   chance_below(CLIENT_KEYS));
-    (void)snprintf(draft->payload, sizeof(draft->payload),
-                   "{\"n\":%d,\"flaky\":%s,\"needs\":%d}", draft->n,
-                   chance_one_in(5) ? "true" : "false",
-                   poison ? 2 + chance_below(PLAN_RELEASES - 1) : 1);
+    buffer_printf(&draft.payload, ",\"flaky\":%s", flaky ? "true" : "false");
+    draft_add_number(&draft.payload, "needs", needs);
+    if (flaky || poison)
+        draft_add_text(&draft.payload, "error",
+                       awkward_text(AWKWARD_REASON_CHARS, 0));
+    draft_finish(&draft);
+    return draft;
 }
 
 static void note_result(struct client *client, enum status status,
@@ -58,13 +120,8 @@ static void append(struct client *client, const char *type, int count)
     size_t bad;
 
     for (int i = 0; i < count; i++) {
-        draft_event(client, &drafts[i]);
-        events[i] = (struct append_event){
-            .aggregate_type = TEXT_LITERAL("thing"),
-            .aggregate_id = text_of(drafts[i].key),
-            .type = text_of(type),
-            .payload = text_of(drafts[i].payload),
-        };
+        drafts[i] = draft_event(client, type);
+        events[i] = draft_event_of(&drafts[i], "thing");
     }
     note_result(client, append_batch_write(&batch, &client->app, &bad, &diag),
                 drafts, count, &diag);
@@ -90,24 +147,13 @@ static void send_parcel(struct client *client)
     append(client, early ? "Packed" : "Scanned", 1);
 }
 
-static struct aggregate_command deposit_of(const struct draft *draft)
-{
-    return (struct aggregate_command){
-        .aggregate = TEXT_LITERAL("account"),
-        .id = text_of(draft->key),
-        .name = TEXT_LITERAL("deposit"),
-        .args = text_of(draft->payload),
-    };
-}
-
 static void send_command(struct client *client)
 {
+    const struct draft draft = draft_event(client, "deposit");
+    const struct aggregate_command command = draft_command_of(&draft,
+                                                              "account");
     struct aggregate_outcome outcome;
-    struct draft draft;
     struct diag diag;
-
-    draft_event(client, &draft);
-    const struct aggregate_command command = deposit_of(&draft);
 
     note_result(client,
                 command_run(&client->app, client->aggregates, &command,
@@ -137,12 +183,11 @@ static void send_group(struct client *client)
         struct draft *draft = &drafts[i];
 
         accounts[i] = chance_below(CLIENT_KEYS);
-        draft->n = ++client->numbers;
-        (void)snprintf(draft->key, sizeof(draft->key), "k%d", accounts[i]);
-        (void)snprintf(draft->payload, sizeof(draft->payload),
-                       "{\"n\":%d,\"confirmed\":%d}", draft->n,
-                       client->deposits[accounts[i]]);
-        commands[i] = deposit_of(draft);
+        *draft = begin_draft(client, "deposit", accounts[i]);
+        draft_add_number(&draft->payload, "confirmed",
+                         client->deposits[accounts[i]]);
+        draft_finish(draft);
+        commands[i] = draft_command_of(draft, "account");
     }
     trace_count("command group");
     command_group_run(&client->app, commands, GROUP_COMMANDS, keep_result,
@@ -153,15 +198,18 @@ static void send_group(struct client *client)
     }
 }
 
+static void offer(struct client *client, const char *type)
+{
+    const struct draft draft = draft_event(client, type);
+    const char *id = key_of("message", draft.n, ID_CHARS);
+
+    for (int copies = 1 + chance_below(2); copies > 0; copies--)
+        broker_offer(id, &draft);
+}
+
 static void offer_message(struct client *client)
 {
-    struct draft draft;
-    char id[16];
-
-    draft_event(client, &draft);
-    (void)snprintf(id, sizeof(id), "%d", draft.n);
-    for (int copies = 1 + chance_below(2); copies > 0; copies--)
-        broker_offer(id, "Added", draft.key, draft.payload);
+    offer(client, "Added");
 }
 
 /* Every run begins with one request of each kind. */
@@ -179,6 +227,8 @@ static void send_request(struct client *client)
         (kinds[kind] == place_order || kinds[kind] == send_parcel))
         kind = 0;
     kinds[kind](client);
+    if ((client->plan->parts & PLAN_LETTERS) != 0 && client->requests % 3 == 1)
+        offer(client, "Returned");
     if (client->plan->groups && client->requests % 4 == 0)
         send_group(client);
 }

@@ -1,5 +1,6 @@
 #include "eraser.h"
 
+#include "awkward.h"
 #include "base/backoff.h"
 #include "chance.h"
 #include "feature/erasure/erasure.h"
@@ -59,11 +60,11 @@ static void attend(struct eraser *eraser, struct application *app, int person)
     static const char request[] = "SELECT 1 FROM moontide_erasures WHERE "
                                   "subject_value = %Q AND state LIKE %Q";
     int64_t *due = &eraser->all->due[person];
-    char subject[24];
-    struct erasure_order order = {.subject = subject,
-                                  .waits = chance_one_in(2)};
+    const char *subject = eraser->all->people->ids[person];
+    char tagged[sizeof("person=") + 4 * AWKWARD_KEY_CHARS];
+    struct erasure_order order = {.subject = tagged, .waits = chance_one_in(2)};
 
-    (void)snprintf(subject, sizeof(subject), "person%d", person);
+    (void)snprintf(tagged, sizeof(tagged), "person=%s", subject);
     *due = task_now() + RESUME_US;
     if (observer_finds(request, subject, "done"))
         return;

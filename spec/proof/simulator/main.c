@@ -5,6 +5,7 @@
  *   simulator FOLDER DATABASE SEED [CALL FAULT]
  */
 #include "archivist.h"
+#include "awkward.h"
 #include "chance.h"
 #include "client.h"
 #include "database.h"
@@ -143,6 +144,7 @@ static void direct(void *arg)
     task_sleep(task_last_thaw() + CHECK_US - task_now());
     await_end(run);
     observer_require("always: ");
+    observer_require("afterwards: ");
     observer_mix();
     trace_pass();
 }
@@ -164,7 +166,10 @@ int main(int argc, char **argv)
                    fault_named(argv[5]));
     else
         plan_draw(&run.plan, seed);
+    /* Each fault of the short run meets another text. */
+    chance_seed_text(seed + ((uint64_t)run.plan.faults.call << 20));
     trace_open();
+    awkward_open(&run.plan);
     storage_open();
     database_open();
     (void)task_spawn(task_new_process("director", false), direct, &run);

@@ -5,6 +5,7 @@
 
 #include <limits.h>
 #include <sqlite3.h>
+#include <stdlib.h>
 
 #define RULES_MAX  64
 #define ROWS_SHOWN 4
@@ -48,8 +49,32 @@ static void load(const struct plan *plan, const char *file)
     buffer_free(&sql);
 }
 
+/* Decodes the escapes of printable ASCII characters. The copy of a message has
+ * JSON inside a string, so an escape may have several backslashes. */
+static void append_unescaped(struct buffer *out, const char *at, size_t len)
+{
+    for (const char *end = at + len; at < end;) {
+        const char *after = at;
+
+        while (after < end && *after == '\\')
+            after++;
+        if (after > at && end - after >= 5 && memcmp(after, "u00", 3) == 0 &&
+            after[3] >= '2' && after[3] <= '7') {
+            const char digits[] = {after[3], after[4], '\0'};
+
+            buffer_append_char(out, (char)strtol(digits, NULL, 16));
+            at = after + 5;
+            continue;
+        }
+        after = memchr(after, '\\', (size_t)(end - after));
+        after = after != NULL ? after : end;
+        buffer_append(out, at, (size_t)(after - at));
+        at = after;
+    }
+}
+
 /* rows_with(table, text) returns a JSON array with one string for each row that
- * has the text in any column. */
+ * has the ASCII text in any column, in any spelling. */
 static void rows_with(sqlite3_context *context, int count, sqlite3_value **args)
 {
     char *sql = sqlite3_mprintf("SELECT * FROM main.\"%w\"",
@@ -68,8 +93,8 @@ static void rows_with(sqlite3_context *context, int count, sqlite3_value **args)
             const char *cell = sqlite3_column_blob(row, i);
 
             if (cell != NULL)
-                buffer_append(&cells, cell,
-                              (size_t)sqlite3_column_bytes(row, i));
+                append_unescaped(&cells, cell,
+                                 (size_t)sqlite3_column_bytes(row, i));
             buffer_append_char(&cells, ' ');
         }
         if (memmem(cells.data, cells.len, wanted, strlen(wanted)) == NULL)
@@ -98,6 +123,7 @@ void observer_open(const struct plan *plan)
     observer_record("PRAGMA temp_store = MEMORY");
     observer.early = true;
     load(plan, "rules.sql");
+    load(plan, "text.sql");
     if ((plan->parts & PLAN_EXTRAS) != 0)
         load(plan, "extras.sql");
     if ((plan->parts & PLAN_KEYS) == 0)

@@ -1,6 +1,7 @@
 #include "operator.h"
 
 #include "app/ops/ops.h"
+#include "awkward.h"
 #include "base/backoff.h"
 #include "chance.h"
 #include "front/features.h"
@@ -85,9 +86,14 @@ static enum status call(struct operator_state *state, const char *op,
     enum status status;
 
     op_begin(&call, features_op_find(op));
-    for (int i = 0; args[i] != NULL; i += 2)
-        if (op_set(&call, args[i], text_of(args[i + 1]), &diag) != STATUS_OK)
+    for (int i = 0; args[i] != NULL; i += 2) {
+        const char *value = strcmp(args[i], "key") == 0
+                                ? awkward_key(args[i + 1], AWKWARD_KEY_CHARS)
+                                : args[i + 1];
+
+        if (op_set(&call, args[i], text_of(value), &diag) != STATUS_OK)
             trace_fail("%s: %s", op, diag.message);
+    }
     if (op_check(&call, &diag) != STATUS_OK)
         trace_fail("%s: %s", op, diag.message);
     status = open_release(state, &diag);
@@ -120,6 +126,14 @@ static void repair(struct operator_state *state)
 {
     for (int i = 0; i < COUNT(repairs); i++)
         insist(state, repairs[i].op, repairs[i].args);
+}
+
+static void retry_letters(struct operator_state *state)
+{
+    if (!observer_finds("SELECT 1 FROM moontide_inbox_letters"))
+        return;
+    observer_require("always: a dead letter");
+    insist(state, "inbox.retry", (const char *[]){"all", "true", NULL});
 }
 
 /* Follows the remedies for a projection that a start has halted. */
@@ -248,6 +262,8 @@ static void run(void *arg)
     /* A frozen host can record a failure long after the last fault. */
     for (; (plan->parts & PLAN_PEOPLE) != 0; task_sleep(PLAN_LEASE_US))
         repair(state);
+    for (; (plan->parts & PLAN_LETTERS) != 0; task_sleep(PLAN_LEASE_US))
+        retry_letters(state);
 }
 
 void operator_start(struct operator_state *state, const struct plan *plan,

@@ -2,36 +2,50 @@
 
 #include "app/command/append_batch.h"
 #include "app/command/command_run.h"
+#include "awkward.h"
 #include "base/backoff.h"
 #include "chance.h"
+#include "draft.h"
 #include "observer.h"
 #include "refusal.h"
 #include "trace.h"
 
-#define STAYING      2
 #define FIRST_NUMBER 1000 /* above those of the client */
 /* Longer than an erasure, but too short to lose a lease. */
 #define STALL_US    (PLAN_LEASE_US / 4)
 #define STALL_TRIES 3
 
-struct draft {
-    char person[24], id[16], payload[160];
-};
-
-/* people.sql derives the same name from the person. All share the city. */
-static struct draft draft_for(struct people *people, int person, bool named)
+/* All people share the city. people.sql searches for the start of each name. */
+static void choose_names(struct people *people)
 {
-    struct draft draft;
-    char name[64] = "";
+    people->city = awkward_key_after("Bergen", AWKWARD_KEY_CHARS);
+    for (int i = 0; i < PEOPLE_LEAVING + PEOPLE_STAYING; i++) {
+        char id[24], name[24];
 
-    if (named)
-        (void)snprintf(name, sizeof(name),
-                       ",\"name\":\"secret%dx\",\"city\":\"Bergen\"", person);
-    (void)snprintf(draft.person, sizeof(draft.person), "person%d", person);
-    (void)snprintf(draft.id, sizeof(draft.id), "%d", ++people->numbers);
-    (void)snprintf(draft.payload, sizeof(draft.payload),
-                   "{\"n\":%s,\"person\":\"%s\"%s}", draft.id, draft.person,
-                   name);
+        (void)snprintf(id, sizeof(id), "person%d", i);
+        (void)snprintf(name, sizeof(name), "secret%dx", i);
+        people->ids[i] = awkward_key_after(id, AWKWARD_KEY_CHARS);
+        people->names[i] = awkward_key_after(name, AWKWARD_KEY_CHARS);
+        observer_record("INSERT INTO persons VALUES (%Q, %Q, %Q, %Q, %Q)",
+                        people->ids[i], people->names[i], people->city, id,
+                        name);
+    }
+}
+
+static struct draft draft_for(struct people *people, int person,
+                              const char *type)
+{
+    struct draft draft = draft_begin(++people->numbers, type,
+                                     people->ids[person]);
+
+    draft_add_text(&draft.payload, "person", text_of(draft.key));
+    if (strcmp(type, "Named") == 0) {
+        draft_add_text(&draft.payload, "name", text_of(people->names[person]));
+        draft_add_text(&draft.payload, "city", text_of(people->city));
+        draft_add_text(&draft.metadata, "signed",
+                       text_of(people->names[person]));
+    }
+    draft_finish(&draft);
     return draft;
 }
 
@@ -51,12 +65,8 @@ static bool succeeded(struct people *people, enum status status,
 
 static bool append(struct people *people, int person, const char *type)
 {
-    const struct draft draft = draft_for(people, person,
-                                         strcmp(type, "Visited") != 0);
-    struct append_event event = {.aggregate_type = TEXT_LITERAL("person"),
-                                 .aggregate_id = text_of(draft.person),
-                                 .type = text_of(type),
-                                 .payload = text_of(draft.payload)};
+    const struct draft draft = draft_for(people, person, type);
+    struct append_event event = draft_event_of(&draft, "person");
     struct append_result result;
     struct append_batch batch = {
         .events = &event, .results = &result, .count = 1};
@@ -69,18 +79,15 @@ static bool append(struct people *people, int person, const char *type)
 
 static void send_command(struct people *people, int person, const char *name)
 {
-    const struct draft draft = draft_for(people, person, false);
-    const struct aggregate_command command = {
-        .aggregate = TEXT_LITERAL("person"),
-        .id = text_of(draft.person),
-        .name = text_of(name),
-        .args = text_of(draft.payload),
-        .has_command_id = true,
-        .command_id = uuid_v5(&(struct uuid){{0}}, text_of(draft.id)),
-    };
+    const struct draft draft = draft_for(people, person, name);
+    struct aggregate_command command = draft_command_of(&draft, "person");
     struct aggregate_outcome outcome;
     struct diag diag;
+    char id[16];
 
+    (void)snprintf(id, sizeof(id), "%d", draft.n);
+    command.has_command_id = true;
+    command.command_id = uuid_v5(&(struct uuid){{0}}, text_of(id));
     (void)succeeded(people,
                     command_run(&people->app, people->aggregates, &command,
                                 &outcome, &diag),
@@ -107,7 +114,7 @@ static void leave(struct people *people, int person)
     for (int i = 0; i < STALL_TRIES; i++)
         if (append(people, person, "Named") && fault_stall_reader(STALL_US))
             break;
-    observer_record("INSERT INTO leavers VALUES ('person%d')", person);
+    observer_record("INSERT INTO leavers VALUES (%Q)", people->ids[person]);
     people->left++;
 }
 
@@ -117,7 +124,7 @@ static void run(void *arg)
 
     /* Hosts need this time to start. */
     task_sleep(CLOCK_SECOND / 2);
-    for (int i = 0; i < STAYING; i++)
+    for (int i = 0; i < PEOPLE_STAYING; i++)
         introduce(people, PEOPLE_LEAVING + i);
     for (int person = 0; person < PEOPLE_LEAVING; person++) {
         introduce(people, person);
@@ -129,7 +136,8 @@ static void run(void *arg)
         rest(STALL_US);
         send_command(people, person, "repeat_name");
         (void)append(people, person, "Visited");
-        (void)append(people, PEOPLE_LEAVING + chance_below(STAYING), "Named");
+        (void)append(people, PEOPLE_LEAVING + chance_below(PEOPLE_STAYING),
+                     "Named");
     }
     people->done = true;
 }
@@ -145,6 +153,7 @@ void people_start(struct people *people, const struct plan *plan,
                               .done = (plan->parts & PLAN_PEOPLE) == 0};
     if (people->done)
         return;
+    choose_names(people);
     if (application_open(plan_settings(plan, 1),
                          APPLICATION_DATABASE | APPLICATION_SCRIPTS,
                          &people->app, &diag) != STATUS_OK ||

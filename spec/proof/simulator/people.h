@@ -10,12 +10,16 @@
 #include "node.h"
 
 #define PEOPLE_LEAVING 4
+#define PEOPLE_STAYING 2
 
 struct people {
     const struct plan *plan;
     struct node *nodes;
     struct application app;
     struct aggregates *aggregates;
+    const char *ids[PEOPLE_LEAVING + PEOPLE_STAYING];
+    const char *names[PEOPLE_LEAVING + PEOPLE_STAYING];
+    const char *city;
     int numbers; /* the last `n` */
     int left;    /* the people from 0 to `left` - 1 have left */
     bool done;

@@ -236,6 +236,8 @@ void plan_draw(struct plan *plan, uint64_t seed)
         take_aim(plan, (enum aim)(seed % AIMS));
     else /* A failover may lose the deposits that a group relies on. */
         plan->groups = plan->failovers == 0;
+    if (plan->groups && plan->deploys)
+        plan->parts |= PLAN_LETTERS;
 }
 
 void plan_short(struct plan *plan, int call, enum fault kind)

@@ -14,7 +14,8 @@
 #define PLAN_RELEASES 3
 #define PLAN_LEASE_US (2 * CLOCK_SECOND)
 
-/** The optional files of app/handlers. Only the first two can be combined. */
+/** The optional files of app/handlers. Only the first two and the last can be
+ * combined. */
 enum plan_part {
     PLAN_SAGAS = 1,
     PLAN_EXTRAS = 2,
@@ -23,7 +24,8 @@ enum plan_part {
     PLAN_PEOPLE = 16,
     PLAN_CHANGES = 32,
     PLAN_CRASHES = 64,
-    PLAN_ROLLOUTS = 128
+    PLAN_ROLLOUTS = 128,
+    PLAN_LETTERS = 256
 };
 
 struct plan {

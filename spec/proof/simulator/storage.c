@@ -2,6 +2,7 @@
 
 #include "chance.h"
 #include "fault.h"
+#include "json_functions.h"
 #include "node.h"
 #include "task.h"
 
@@ -77,7 +78,8 @@ static int add_functions(sqlite3 *db, char **error,
                          const sqlite3_api_routines *api)
 {
     (void)error, (void)api;
-    if (sqlite3_create_function(db, "lease_taken", 1, SQLITE_UTF8, NULL,
+    if (!json_functions_add(db) ||
+        sqlite3_create_function(db, "lease_taken", 1, SQLITE_UTF8, NULL,
                                 lease_taken, NULL, NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "handling", 2, SQLITE_UTF8, NULL, handling,
                                 NULL, NULL) != SQLITE_OK ||

@@ -5,7 +5,7 @@ CREATE TRIGGER record_sale AFTER INSERT ON event_store WHEN new.event_type = 'So
 END;
 
 DROP VIEW extras_expected;
-CREATE TEMP VIEW extras_expected AS SELECT 'tills', key, payload ->> 'n', place FROM sales;
+CREATE TEMP VIEW extras_expected AS SELECT 'tills', key, member(payload, 'n'), place FROM sales;
 DROP VIEW extras_applied;
 CREATE TEMP VIEW extras_applied AS SELECT 'tills', read_model_id, value, key FROM tills, json_each(state, '$.seen');
 
@@ -15,7 +15,7 @@ JOIN moontide_archives a ON a.id = archive_id WHERE state IN ('deleting', 'archi
 
 CREATE TEMP VIEW "always: an event is in the store, or its stream is in a recorded file" AS
 SELECT * FROM sales WHERE key NOT IN (SELECT key FROM archived)
-  AND (place, id, payload) NOT IN (SELECT global_position, id, payload FROM event_store);
+  AND (place, id, key, payload) NOT IN (SELECT global_position, id, aggregate_id, payload FROM event_store);
 
 CREATE TEMP VIEW "always: the id of an archived event stays known" AS
 SELECT id FROM sales EXCEPT SELECT id FROM event_store EXCEPT SELECT event_id FROM moontide_archived_events;

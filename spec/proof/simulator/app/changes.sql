@@ -20,7 +20,7 @@ SELECT failure_reason FROM saga_deadlines
 WHERE failure_reason LIKE '%newer revision%' AND attempts > 0 AND NOT EXISTS (SELECT 1 FROM faults);
 
 CREATE TEMP VIEW "finally: a buffered command has appended once" AS
-SELECT n, (SELECT count(*) FROM event_store WHERE event_type = 'Shipped' AND payload ->> 'n' = n) AS shipped
+SELECT n, (SELECT count(*) FROM event_store WHERE event_type = 'Shipped' AND member(payload, 'n') = n) AS shipped
 FROM events WHERE type = 'Added' AND shipped <> 1;
 
 -- A deployment aligns or levels the checkpoints, and then fences their owners. The rules on events check those moves.

@@ -4,11 +4,13 @@ local RELEASE = require "release"
 local common = {}
 
 ---Fails as the payload asks. Handlers call it last, so that their effects must be undone.
+---The payload of a job has no `error`.
 ---@param event { payload: table }
 ---@param ctx { attempt: integer }
 function common.stumble(event, ctx)
-  if event.payload.needs > RELEASE then error(moontide.permanent("a later release handles this event")) end
-  if event.payload.flaky and ctx.attempt == 1 then error("the first attempt fails") end
+  local text = event.payload.error or event.payload.text
+  if event.payload.needs > RELEASE then error(moontide.permanent(text)) end
+  if event.payload.flaky and ctx.attempt == 1 then error(text) end
 end
 
 ---Records in the database that a consumer has applied the number `n`.
@@ -16,9 +18,10 @@ end
 ---@param consumer string
 ---@param key string|integer
 ---@param n integer
-function common.note(ctx, consumer, key, n)
-  ctx:execute("INSERT INTO notes (consumer, key, n, attempt) VALUES (?, ?, ?, ?)",
-    consumer, tostring(key), n, ctx.attempt)
+---@param payload table? the consumer's copy, which text.sql checks
+function common.note(ctx, consumer, key, n, payload)
+  ctx:execute("INSERT INTO notes (consumer, key, n, attempt, copy) VALUES (?, ?, ?, ?, ?)",
+    consumer, tostring(key), n, ctx.attempt, payload and moontide.json.encode(payload))
 end
 
 return common

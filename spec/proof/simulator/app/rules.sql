@@ -1,11 +1,16 @@
 -- A rule is a view of the rows that break it. An "always" rule holds at any moment,
--- and a "finally" rule holds soon after the last fault.
+-- and a "finally" rule holds soon after the last fault. An "afterwards" rule is checked when all work has ended.
+-- json_functions.h describes `member` and `plain`.
 
 -- The outside world, which a failover does not undo.
 CREATE TEMP TABLE confirmed (n INTEGER, at TEXT DEFAULT (strftime('%Y-%m-%dT%H:%M:%f999Z', 'now')));
 CREATE TEMP TABLE offered (place INTEGER PRIMARY KEY, id TEXT, delivered INTEGER);
 CREATE TEMP TABLE received (
-  place INTEGER PRIMARY KEY, destination TEXT, id TEXT, type TEXT, key TEXT, payload TEXT);
+  place INTEGER PRIMARY KEY, destination TEXT, id TEXT, type TEXT, key TEXT, payload TEXT, metadata TEXT);
+CREATE TEMP TABLE sent (
+  n INTEGER, type TEXT, key TEXT, payload TEXT, metadata TEXT, plain_payload TEXT, plain_metadata TEXT);
+CREATE INDEX sent_numbers ON sent (n);
+CREATE TEMP TABLE broker_errors (reason TEXT);
 CREATE TEMP TABLE failovers (place INTEGER PRIMARY KEY);
 CREATE TEMP TABLE lost (n INTEGER);
 CREATE TEMP TABLE faults (kind TEXT);
@@ -15,13 +20,13 @@ CREATE TEMP TABLE replaced_workers (place INTEGER PRIMARY KEY);
 CREATE TEMP TABLE undeclared (consumer TEXT);
 
 CREATE TEMP VIEW events AS
-SELECT global_position AS place, event_type AS type, aggregate_id AS key, payload ->> 'n' AS n,
-  payload, metadata ->> 'message_id' AS message_id, sequence_no
+SELECT global_position AS place, event_type AS type, aggregate_id AS key, member(payload, 'n') AS n,
+  payload, metadata, member(metadata, 'message_id') AS message_id, sequence_no
 FROM event_store WHERE event_type <> 'subject.Forgotten';
 
 -- A failover may lose the latest writes. The trigger runs while the database is stopped.
 CREATE TEMP TRIGGER forget_lost_writes AFTER INSERT ON failovers BEGIN
-  INSERT INTO lost SELECT payload ->> 'n' AS number FROM received WHERE number NOT IN (SELECT n FROM events);
+  INSERT INTO lost SELECT member(payload, 'n') AS number FROM received WHERE number NOT IN (SELECT n FROM events);
   DELETE FROM confirmed WHERE n NOT IN (SELECT n FROM events);
   DELETE FROM offered WHERE delivered AND id NOT IN (SELECT message_id FROM events WHERE message_id NOT NULL);
 END;
@@ -42,8 +47,8 @@ UNION ALL SELECT value, '' || n, n, place FROM added, json_each('["tally", "time
   WHERE value NOT IN undeclared
 UNION ALL SELECT 'credit', key, n, place FROM added WHERE n % 2 = 0
 UNION ALL SELECT 'chore', '' || n, n, place FROM added WHERE n % 4 = 0
-UNION ALL SELECT 'order', '' || n, n, place FROM events WHERE type = 'Ordered'
-UNION ALL SELECT 'parcel', '' || p.n, s.n, s.place
+UNION ALL SELECT 'order', member(payload, 'id'), n, place FROM events WHERE type = 'Ordered'
+UNION ALL SELECT 'parcel', member(p.payload, 'id'), s.n, s.place
   FROM events p JOIN events s ON s.n / 2 = p.n / 2 WHERE p.type = 'Packed' AND s.type = 'Scanned';
 
 CREATE TEMP VIEW applied (consumer, key, n, place) AS
@@ -58,9 +63,9 @@ UNION ALL SELECT 'tally', '' || n, n, 0 FROM tally
 UNION ALL SELECT 'tally', '' || n, n, 1 FROM tally WHERE times <> 1
 UNION ALL SELECT 'credit', key, n, place FROM events WHERE type = 'Credited'
 -- Only first deliveries are ordered. A destination keeps the messages that a failover has lost.
-UNION ALL SELECT destination, key, payload ->> 'n', min(place) FROM received
+UNION ALL SELECT destination, key, member(payload, 'n'), min(place) FROM received
   WHERE destination NOT IN ('payments', 'audit')
-    AND (NOT EXISTS (SELECT 1 FROM failovers) OR payload ->> 'n' IN (SELECT n FROM events))
+    AND (NOT EXISTS (SELECT 1 FROM failovers) OR member(payload, 'n') IN (SELECT n FROM events))
   GROUP BY 1, 2, 3, iif(EXISTS (SELECT 1 FROM failovers), '', id);
 
 -- Pairs the nth expected number of each key with the nth applied number.
@@ -150,27 +155,27 @@ CREATE TEMP VIEW "always: a write is stored once" AS
 SELECT type, n FROM events GROUP BY type, n, message_id HAVING count(*) > 1;
 
 CREATE TEMP VIEW "always: a command sees its whole stream" AS
-SELECT * FROM events WHERE payload ->> 'before' <> sequence_no;
+SELECT * FROM events WHERE member(payload, 'before') <> sequence_no;
 
 CREATE TEMP VIEW "always: a seat is claimed once" AS
-SELECT payload ->> 'seat' AS seat FROM events WHERE type = 'Claimed' GROUP BY 1 HAVING count(*) > 1;
+SELECT member(payload, 'seat') AS seat FROM events WHERE type = 'Claimed' GROUP BY 1 HAVING count(*) > 1;
 
 -- After a failover, a message can be published again from an event that has since been erased.
 CREATE TEMP VIEW "always: a message id has one content" AS
 SELECT id FROM received GROUP BY destination, id
-HAVING count(DISTINCT iif(destination = 'greetings' AND EXISTS (SELECT 1 FROM failovers), payload ->> 'n', payload)) > 1;
+HAVING count(DISTINCT iif(destination = 'greetings' AND EXISTS (SELECT 1 FROM failovers), member(payload, 'n'), payload)) > 1;
 
 -- A failover may lose an event that its writer then stores again, which is another cause.
 CREATE TEMP VIEW "always: one cause has one message id" AS
-SELECT type, payload ->> 'n' AS n FROM received
+SELECT type, member(payload, 'n') AS n FROM received
 WHERE type IN ('Mailed', 'Done', 'Timed', 'Pay') AND n NOT IN lost
 GROUP BY 1, 2 HAVING count(DISTINCT id) > 1;
 
 CREATE TEMP VIEW "always: an order is completed only if it is paid and reserved" AS
-SELECT payload ->> 'n' AS n FROM event_capture_records
+SELECT member(payload, 'n') AS n FROM event_capture_records
 WHERE event_type LIKE 'order.%' AND (event_type = 'order.Completed') <> (
   SELECT count(DISTINCT type) = 2 FROM events
-  WHERE n = event_capture_records.payload ->> 'n' AND type IN ('Paid', 'Reserved'));
+  WHERE n = member(event_capture_records.payload, 'n') AND type IN ('Paid', 'Reserved'));
 
 CREATE TEMP VIEW "always: a schedule fires once for each due time" AS
 SELECT * FROM (
@@ -196,7 +201,7 @@ CREATE TEMP TABLE rollbacks (place INTEGER PRIMARY KEY);
 -- Other faults can look like the crash of a worker, which counts as an attempt.
 CREATE TEMP VIEW "always: a refusal of the database uses no attempt" AS
 SELECT consumer, n, attempt FROM notes JOIN events USING (n)
-WHERE attempt > 1 + (payload ->> 'flaky' AND consumer IN ('relay', 'work')) AND payload ->> 'needs' = 1
+WHERE attempt > 1 + (member(payload, 'flaky') AND consumer IN ('relay', 'work')) AND member(payload, 'needs') = 1
   AND NOT EXISTS (SELECT 1 FROM failovers) AND NOT EXISTS (SELECT 1 FROM rollbacks)
   AND NOT EXISTS (SELECT 1 FROM faults WHERE kind NOT IN ('deny', 'disk-full', 'read-only'));
 
@@ -206,8 +211,8 @@ CREATE TEMP VIEW "finally: no work is left" AS
 SELECT consumer_name AS kind, resolved_key || ' ' || status || ' ' || ifnull(failure_reason, '') AS item
   FROM consumer_undelivered_messages JOIN consumers ON consumers.id = consumer_id
   WHERE resolved_key NOT IN (
-    SELECT 'association:label=' || (n / 2) FROM events WHERE type = 'Scanned'
-    EXCEPT SELECT 'association:label=' || (n / 2) FROM events WHERE type = 'Packed')
+    SELECT 'association:label=' || member(payload, 'label') FROM events WHERE type = 'Scanned'
+    EXCEPT SELECT 'association:label=' || member(payload, 'label') FROM events WHERE type = 'Packed')
   AND consumer_name <> 'fragile'
   AND consumer_name NOT IN (SELECT projection || '@shadow' FROM moontide_rebuilds WHERE phase = 'KEPT')
 UNION ALL SELECT 'deadline', saga_type || ' ' || saga_id || ' ' || status FROM saga_deadlines WHERE saga_type <> 'fragile'
@@ -227,8 +232,8 @@ CREATE TEMP VIEW "finally: every event is applied" AS
 SELECT * FROM pairs WHERE applied IS NULL;
 
 CREATE TEMP VIEW "finally: every wanted seat is claimed" AS
-SELECT 'seat' || (n % 4) AS seat FROM events WHERE type = 'Added' AND n % 3 = 0
-EXCEPT SELECT payload ->> 'seat' FROM events WHERE type = 'Claimed';
+SELECT member(payload, 'seat') AS seat FROM events WHERE type = 'Added' AND n % 3 = 0
+EXCEPT SELECT member(payload, 'seat') FROM events WHERE type = 'Claimed';
 
 CREATE TEMP VIEW "finally: a payment is voided unless its order is completed" AS
 SELECT n FROM events WHERE type = 'Paid' AND n IN (SELECT n FROM events WHERE type = 'Ordered')

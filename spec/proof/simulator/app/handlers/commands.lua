@@ -2,18 +2,19 @@ local moontide = require "moontide"
 -- Each release counts in another unit, so a snapshot of another release gives a wrong number.
 local UNIT = require "release"
 
----Returns a command whose event tells how many events the aggregate had.
+---Returns a command whose event tells how many events the aggregate had, and repeats the last arguments.
 ---@param event_type string
 ---@return function
 local function counted(event_type)
   return function(state, args)
     assert(state.count / UNIT >= (args.confirmed or 0), "the state lacks confirmed events")
-    return moontide.event(event_type, { n = args.n, before = state.count / UNIT })
+    return moontide.event(event_type, { n = args.n, before = state.count / UNIT, args = args, previous = state.last })
   end
 end
 
----@param state { count: integer }
-local function count(state) state.count = state.count + UNIT end
+---@param state { count: integer, last: table? }
+---@param event { payload: table }
+local function count(state, event) state.count, state.last = state.count + UNIT, event.payload.args end
 
 return {
   moontide.aggregate "account" {
@@ -22,7 +23,7 @@ return {
       deposit = counted "Deposited",
       credit = counted "Credited",
       reserve = function(state, args)
-        if args.n % 2 == 0 then return moontide.reject("sold out") end
+        if args.n % 2 == 0 then return moontide.reject(args.reason) end
         return counted "Reserved" (state, args)
       end,
     },
@@ -35,7 +36,7 @@ return {
     query = function(args) return { { tags = { seat = args.seat } } } end,
     apply = { Claimed = function(state) state.taken = true end },
     run = function(state, args)
-      if state.taken then return moontide.reject("the seat is taken") end
+      if state.taken then return moontide.reject(args.reason, args) end
       return moontide.event("Claimed", args, { aggregate_type = "claim", aggregate_id = tostring(args.n) })
     end,
   },

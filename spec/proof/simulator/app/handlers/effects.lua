@@ -4,21 +4,23 @@ local t = moontide.types
 
 return {
   moontide.listener "relay" { start = "beginning", tables = "notes.sql", on = { Added = function(event, ctx)
-    local n = event.payload.n
-    common.note(ctx, "relay", event.key, n)
-    ctx:emit("Echoed", { n = n }, { key = event.key })
-    ctx:emit("Wanted", event.payload, { key = event.key })
-    ctx:publish("mail", "Mailed", { n = n })
-    if n % 2 == 0 then ctx:dispatch("account", event.key, "credit", { n = n }) end
-    if n % 3 == 0 then ctx:dispatch("claim", { n = n, seat = "seat" .. n % 4 }) end
+    local payload, n = event.payload, event.payload.n
+    local echo = { cause = event.metadata }
+    common.note(ctx, "relay", event.key, n, payload)
+    ctx:emit("Wanted", { n = n, flaky = payload.flaky, needs = payload.needs, text = payload.text },
+      { key = event.key })
+    ctx:publish("mail", "Mailed", payload)
+    if n % 2 == 0 then ctx:dispatch("account", event.key, "credit", payload, { metadata = event.metadata }) end
+    if n % 3 == 0 then echo.reason, echo.details = select(2, ctx:dispatch("claim", payload)) end
+    ctx:emit("Echoed", payload, { key = event.key, metadata = echo })
     if n % 4 == 0 then ctx:emit("Delayed", { n = n }, { after = "300ms" }) end
     common.stumble(event, ctx)
   end } },
 
   moontide.event_type "Wanted" { store = "typed",
-    fields = { n = t.integer(), flaky = t.boolean(), needs = t.integer() } },
+    fields = { n = t.integer(), flaky = t.boolean(), needs = t.integer(), text = t.text() } },
   moontide.listener "work" { delivery = "deferred", ordered = true, on = { Wanted = function(event, ctx)
-    common.note(ctx, "work", event.key, event.payload.n)
+    common.note(ctx, "work", event.key, event.payload.n, event.payload)
     common.stumble(event, ctx)
   end } },
 

@@ -4,6 +4,7 @@ local common = require "common"
 local t = moontide.types
 
 local PERSONAL = { subject = "person", erase = { name = "(erased)", city = "(erased)" } }
+local SIGNED = { subject = PERSONAL.subject, erase = PERSONAL.erase, metadata = { signed = "(erased)" } }
 
 ---Keeps every name, so that a later event cannot hide a wrong one.
 ---@param state { seen: table[]? }
@@ -28,7 +29,7 @@ local function refuse(odds, event, ctx)
 end
 
 return {
-  moontide.event_type "Named" { personal = PERSONAL },
+  moontide.event_type "Named" { personal = SIGNED },
   moontide.event_type "Seen" { personal = PERSONAL },
   moontide.event_type "Called" { store = "typed", personal = PERSONAL,
     fields = { n = t.integer(), person = t.text(), name = t.text(), city = t.text() } },

@@ -2,11 +2,12 @@ local moontide = require "moontide"
 local common = require "common"
 local RELEASE = require "release"
 
----@param state { seen: integer[]? }
+---@param state { seen: integer[]?, first: table?, last: table? }
 ---@param event { payload: table }
 local function remember(state, event)
   state.seen = state.seen or {}
   table.insert(state.seen, event.payload.n)
+  state[state.first and "last" or "first"] = event.payload
 end
 
 return {
@@ -33,7 +34,7 @@ return {
     on = { Added = function(event, ctx)
       local place = ctx:query("SELECT count(*) AS rows, handling(?, ?) AS fault FROM journal WHERE key = ?",
         event.payload.n, ctx.attempt, event.key)[1].rows
-      ctx:execute("INSERT INTO journal VALUES (?, ?, ?)", event.key, place, event.payload.n)
+      ctx:execute("INSERT INTO journal VALUES (?, ?, ?, ?)", event.key, place, event.payload.n, event.payload.text)
       common.stumble(event, ctx)
     end } },
 
