@@ -14,6 +14,8 @@
 /* An erasure is in its transactions for hundreds of calls, so it has the same
  * bias. It is also killed at one in this many commits. */
 #define ERASURE_ODDS 20
+/* The outages in a row then outlast the wait for a job's owner. */
+#define OUTAGE_RETURNS 2
 
 static const char *const names[FAULT_KINDS] = {
     "none",       "conflict", "lose-before", "lose-after", "kill-before",
@@ -102,19 +104,32 @@ static void stall_if_asked(const char *call)
     task_sleep(stall.us);
 }
 
-/* These faults do not overlap, so that another host can take the work. */
+/* These faults do not overlap, so that another host can take the work. An
+ * outage returns when its first victim tries again, and others can write
+ * meanwhile. */
 static bool is_aimed_at(const char *call)
 {
-    static const struct task *target;
+    static const struct task *target, *victim;
+    static int returns;
+    const bool begins = strcmp(call, "BEGIN") == 0;
 
     if (current.after == NULL || task_process()->instance[0] == '\0' ||
-        task_last_thaw() > task_now() ||
-        refusal_end() + CLOCK_SECOND / 2 > task_now())
+        task_last_thaw() > task_now() || refusal_end() > task_now())
+        return false;
+    if (returns > 0 && victim == task_self() && begins) {
+        returns--;
+        return true;
+    }
+    if (refusal_end() + CLOCK_SECOND / 2 > task_now())
         return false;
     if (reads(call, current.after))
         target = task_self();
-    if (target != task_self() || strcmp(call, "BEGIN") != 0)
+    if (target != task_self() || !begins)
         return false;
+    if (returns == 0 && current.kind != FAULT_FREEZE) {
+        victim = target;
+        returns = OUTAGE_RETURNS;
+    }
     target = NULL;
     return true;
 }
