@@ -61,6 +61,7 @@ SELECT * FROM copies JOIN sent USING (n) WHERE ifnull(plain_metadata, '{}') IS N
   json_remove(plain(ifnull(copy, '{}')), '$.inbox', '$.message_id',
     '$.causation_id', iif(member(metadata, 'correlation_id') IS NULL, '$.correlation_id', '$.inbox'));
 
+-- A step escapes a reason that resembles a list of operator actions, and cuts it if it then does not fit.
 CREATE TEMP VIEW "afterwards: a text is unchanged in a column, a job and a rejection" AS
 WITH texts (place, n, name, text) AS (
   SELECT 'journal', n, 'text', text FROM journal
@@ -70,9 +71,9 @@ WITH texts (place, n, name, text) AS (
       AND member(payload, 'n') NOT IN (SELECT n FROM events WHERE type = 'Claimed')
   UNION ALL SELECT 'details', member(payload, 'n'), 'text', member(member(metadata, 'details'), 'text')
     FROM event_capture_records WHERE event_type = 'Echoed' AND member(metadata, 'reason') NOT NULL
-  UNION ALL SELECT 'step', n, 'reason', failure_reason
+  UNION ALL SELECT 'step', n, 'reason', substr(failure_reason, iif(failure_reason GLOB '[[]operator: ] *', 14, 1))
     FROM saga_steps LEFT JOIN sent ON type = 'Ordered' AND member(payload, 'id') = saga_id
-    WHERE step_name = 'reserve' AND state = 'FAILED')
+    WHERE step_name = 'reserve' AND state = 'FAILED' AND failure_reason NOT GLOB '[[]operator: ] *?...')
 SELECT place, n, text FROM texts LEFT JOIN sent USING (n) WHERE n IS NULL OR text IS NOT member(payload, name);
 
 -- A reason has its class and place, at most 1,000 characters, and `?` for a NUL. The other failures
