@@ -4,6 +4,7 @@
  * size, so that the sanitizer catches any overread.
  */
 #include "base/json.h"
+#include "store/input/json_id.h"
 
 #include <stdlib.h>
 
@@ -29,6 +30,17 @@ static void round_trip(struct text text)
     buffer_free(&json);
 }
 
+/* The id of a number has the same value. */
+static void same_number(struct json_value value)
+{
+    struct buffer raw = BUFFER_EMPTY, id = BUFFER_EMPTY;
+
+    buffer_append_text(&raw, value.raw);
+    require(strtod(json_id(value, &id).data, NULL) == strtod(raw.data, NULL));
+    buffer_free(&id);
+    buffer_free(&raw);
+}
+
 static void walk(struct json_value value, struct text whole)
 {
     struct buffer scratch = BUFFER_EMPTY;
@@ -41,17 +53,20 @@ static void walk(struct json_value value, struct text whole)
             value.raw.data + value.raw.len <= whole.data + whole.len);
     require(json_check(value.raw, NULL, NULL) == STATUS_OK);
     (void)json_decode_int64(value, &number);
+    if (value.kind == JSON_NUMBER)
+        same_number(value);
     if (value.kind == JSON_STRING) {
         json_decode_string(value, &scratch);
         round_trip(buffer_text(&scratch));
     }
-    if (value.kind == JSON_OBJECT) {
-        members = json_members_of(value);
-        while (json_members_next(&members, &scratch, &key, &member)) {
-            round_trip(key);
-            walk(member, value.raw);
-        }
-    }
+    members = json_members_of(value);
+    while (value.kind == JSON_OBJECT &&
+           json_members_next(&members, &scratch, &key, &member))
+        round_trip(key);
+    members = json_members_of(value);
+    while ((value.kind == JSON_OBJECT || value.kind == JSON_ARRAY) &&
+           json_items_next(&members, &member))
+        walk(member, value.raw);
     buffer_free(&scratch);
 }
 
