@@ -18,7 +18,6 @@ DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes", "decisions", "forget")
 CI_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite")
-SHORT_MODEL = ("--application", "0")
 MYSQL_SPECS = ("spec/driver/db/mysql_spec.lua", "spec/driver/db/guard_spec.lua")
 # The specs, by file, that run the other statements and rules that differ on MySQL 8.
 MYSQL_OVERRIDES = {
@@ -61,8 +60,8 @@ def model(dialect: str, preset: str, log: Log) -> Outcome:
 
 
 def short_model(log: Log) -> Outcome:
-    return count_summary(*log.run(["scripts/model", "--program", "build/asan/moontide",
-                                   "--seed", commit.seed(), *SHORT_MODEL]))
+    return count_summary(*log.run(["scripts/model", "--short", "--seed", commit.seed(),
+                                   "--program", ROOT / "build/asan/moontide"]))
 
 
 def console(file: str, dialect: str, log: Log) -> Outcome:
