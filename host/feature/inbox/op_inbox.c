@@ -286,9 +286,11 @@ static enum status retry_page(struct walk *w, struct diag *diag)
                         "inbox '%s' is not declared; declare it, delete its "
                         "dead letters, or select another one with --inbox",
                         page->items[0].inbox);
-    for (size_t i = 0;
-         i < page->count && w->arena->used < SIZE(INBOX_PAGE_BYTES) &&
-         strcmp(page->items[i].inbox, batch.inbox->name) == 0;
+    /* The list is in the same arena, and must not crowd out the first letter.
+     */
+    for (size_t i = 0; i < page->count &&
+                       (i == 0 || w->arena->used < SIZE(INBOX_PAGE_BYTES)) &&
+                       strcmp(page->items[i].inbox, batch.inbox->name) == 0;
          i++) {
         status = inbox_letter_read(&w->env, &page->items[i], w->arena,
                                    &messages[i], diag);
