@@ -128,9 +128,16 @@ static void repair(struct operator_state *state)
         insist(state, repairs[i].op, repairs[i].args);
 }
 
+static bool has_letters(void)
+{
+    return observer_finds("SELECT 1 FROM sqlite_schema WHERE name = "
+                          "'moontide_inbox_letters' COLLATE NOCASE") &&
+           observer_finds("SELECT 1 FROM moontide_inbox_letters");
+}
+
 static void retry_letters(struct operator_state *state)
 {
-    if (!observer_finds("SELECT 1 FROM moontide_inbox_letters"))
+    if (!has_letters())
         return;
     observer_require("always: a dead letter");
     insist(state, "inbox.retry", (const char *[]){"all", "true", NULL});
@@ -218,6 +225,9 @@ static void run(void *arg)
     const int steps = plan->actions + 3 * plan->deploys + 3 * edits;
     bool used[COUNT(actions)] = {false};
 
+    /* After a deployment, the inbox would refuse nothing. */
+    while ((plan->parts & PLAN_LETTERS) != 0 && !has_letters())
+        task_sleep(100 * MILLISECOND);
     /* Scripts that are first deployed later count as the newer ones. */
     if (edits)
         await_hosts(state);
