@@ -51,7 +51,8 @@ UNION ALL SELECT 'scanned', n FROM given WHERE type = 'app.Scanned';
 CREATE VIEW applied AS
 SELECT consumer, n FROM notes WHERE consumer NOT IN ('chore', 'priced', 'due', 'order')
 UNION ALL SELECT 'echo', payload ->> 'n' FROM EVENT_CAPTURE_RECORDS
-  WHERE event_type = 'app.Echoed' AND metadata ->> 'causation_id' IS NOT NULL AND json_type(payload, '$.n') = 'integer'
+  WHERE event_type = 'app.Echoed' AND json_type(payload, '$.n') = 'integer'
+    AND json_type(metadata, '$.causation_id') IS NOT NULL -- the handler's own value stays, even null
 UNION ALL SELECT type, payload ->> 'n' FROM sent
   WHERE publisher = 'mail' OR (publisher, type) = ('services', 'app.Answered')
 UNION ALL SELECT 'app.Mailed', payload ->> 'n' FROM OUTBOX WHERE status = 'parked' AND event_type = 'app.Bounced'

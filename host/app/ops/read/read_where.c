@@ -1,7 +1,6 @@
 #include "app/ops/read/read_where.h"
 
 #include "base/json.h"
-#include "store/input/json_id.h"
 
 #define IN " " READ_MODEL_IN " "
 
@@ -28,11 +27,13 @@ static bool add_array(struct read_model_where *where, struct text array,
         return false;
     items = json_members_of(json_first(array));
     while (valid && json_items_next(&items, &item)) {
-        const struct text value = item.kind == JSON_STRING ||
-                                          item.kind == JSON_NUMBER
-                                      ? json_id(item, &decoded)
-                                      : item.raw;
+        struct text value = item.raw;
 
+        if (item.kind == JSON_STRING) {
+            buffer_clear(&decoded);
+            json_decode_string(item, &decoded);
+            value = buffer_text(&decoded);
+        }
         valid = item.kind != JSON_ARRAY && item.kind != JSON_OBJECT &&
                 (value.len == 0 || memchr(value.data, 0, value.len) == NULL);
         add_value(where, value, arena);
