@@ -3,6 +3,7 @@
 #include "base/buffer.h"
 #include "base/clock.h"
 #include "base/json.h"
+#include "store/input/json_id.h"
 
 #include <math.h>
 #include <sodium.h>
@@ -256,4 +257,25 @@ enum status field_value_parse(const struct declaration_field *field,
     return diag_set(diag, STATUS_INVALID,
                     "field '%s' takes %s, not '" TEXT_FORMAT "'", field->name,
                     wants, TEXT_ARGS(text));
+}
+
+enum status field_value_parse_given(const struct declaration_field *field,
+                                    struct text text, struct arena *arena,
+                                    struct db_value *value, struct diag *diag)
+{
+    const int64_t exact = INT64_C(1) << 53;
+    struct buffer digits = BUFFER_EMPTY;
+    int64_t integer;
+    const bool whole = field->type == FIELD_INTEGER &&
+                       json_check(text, NULL, NULL) == STATUS_OK &&
+                       json_first(text).kind == JSON_NUMBER &&
+                       parse_integer(json_id(json_first(text), &digits),
+                                     &integer) &&
+                       integer >= -exact && integer <= exact;
+
+    buffer_free(&digits);
+    if (!whole)
+        return field_value_parse(field, text, arena, value, diag);
+    *value = db_integer(integer);
+    return STATUS_OK;
 }

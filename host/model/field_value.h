@@ -36,6 +36,13 @@ enum status field_value_parse(const struct declaration_field *field,
                               struct db_value *value,
                               struct diag *diag) MUST_CHECK;
 
+/** The same for an argument or a filter. It also takes 1.0 or 1e0 for an
+ * integer up to 2^53, beyond which a payload's number would be rounded. */
+enum status field_value_parse_given(const struct declaration_field *field,
+                                    struct text text, struct arena *arena,
+                                    struct db_value *value,
+                                    struct diag *diag) MUST_CHECK;
+
 /** Returns the kind of canonical text that the field's values have. */
 enum canonical_kind field_value_kind(const struct declaration_field *field);
 

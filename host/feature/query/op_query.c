@@ -4,7 +4,6 @@
 #include "base/json.h"
 #include "base/system.h"
 #include "engine/rows/registry.h"
-#include "store/input/json_id.h"
 
 static const struct op_param params[] = {
     {.name = "args",
@@ -49,8 +48,10 @@ static enum status take_args(struct op_call *call, struct text json,
         if (strlen(name) < key.len) {
             status = diag_set(diag, STATUS_USAGE,
                               "an argument's name cannot contain NUL");
-        } else if (value.kind == JSON_STRING || value.kind == JSON_NUMBER) {
-            text = arena_copy(&call->arena, json_id(value, &scratch));
+        } else if (value.kind == JSON_STRING) {
+            buffer_clear(&scratch);
+            json_decode_string(value, &scratch);
+            text = arena_copy(&call->arena, buffer_text(&scratch));
         } else if (value.kind == JSON_OBJECT || value.kind == JSON_ARRAY) {
             status = diag_set(
                 diag, STATUS_USAGE,

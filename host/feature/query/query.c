@@ -52,7 +52,7 @@ static enum status bind_one(const struct query_declaration *query,
                                : diag_set(diag, STATUS_USAGE,
                                           "query '%s' needs the argument '%s'",
                                           query->name, field->name);
-    if (field_value_parse(field, text, arena, value, diag) != STATUS_OK) {
+    if (field_value_parse_given(field, text, arena, value, diag) != STATUS_OK) {
         diag->status = STATUS_USAGE;
         return diag_wrap(diag, "query '%s'", query->name);
     }

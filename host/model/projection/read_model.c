@@ -30,8 +30,8 @@ static enum status add_value(struct query *q,
                              const char *text, struct diag *diag)
 {
     struct db_value value;
-    enum status status = field_value_parse(field, text_of(text), &q->arena,
-                                           &value, diag);
+    enum status status = field_value_parse_given(field, text_of(text),
+                                                 &q->arena, &value, diag);
 
     if (status == STATUS_OK)
         add_param(q, db_column_value(q->db, declaration_field_kind(field->type),
