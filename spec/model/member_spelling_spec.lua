@@ -88,11 +88,11 @@ dialect.each(function(database)
 
   describe("a JSON number", function()
     before_each(function()
-      declare [[m.projection "sums" { fields = { n = t.integer() },
+      declare [[m.projection "sums" { fields = { n = t.integer(), s = t.text() },
           on = { Added = function(_, e) return e.payload end } },
         m.query "above" { args = { n = t.integer() },
           sql = "SELECT n FROM sums WHERE n > :n", fields = { n = t.integer() } }]]
-      app:append { { type = "Added", payload = '{"n":120}' } }
+      app:append { { type = "Added", payload = '{"n":120,"s":"1.0"}' } }
       app:ok("run", "--until-idle")
     end)
 
@@ -105,8 +105,13 @@ dialect.each(function(database)
       end
     end)
 
+    it("keeps its spelling for a text field", function()
+      assert.equal(1, #app:json("read", "sums", "--where", "s in [1.0]"))
+      assert.equal(0, #app:json("read", "sums", "--where", "s in [1]"))
+    end)
+
     it("is not rounded to an integer", function()
-      for _, number in ipairs { "119.5", "1e-1", "119.00000000000000000001", "1e19", "1e22",
+      for _, number in ipairs { "119.5", "1e-1", "119.00000000000000000001", "1e19", "1e22", "9007199254740993.0",
         "1e99999999999999999999" } do
         assert.matches("takes an integer", app:fails(64, "query", "above", ('{"n":%s}'):format(number)))
       end
@@ -131,6 +136,37 @@ dialect.each(function(database)
       app:append(events)
       app:moontide("forget", "customer=42")
       assert.same({ "(erased)", "(erased)", "(erased)", "(erased)", "Ann" }, names "event-store")
+    end)
+
+    for subject, spellings in pairs {
+      ["42"] = { "4.2e1", "0.42E+2", [["\u0034\u0032"]], other = "43" },
+      ["1000"] = { "1e3", "1000.0", other = "100" },
+      ["12345678"] = { "1.2345678E7", "1234.5678e4", "1234567.8e1", other = "1234567.8" },
+      ["C-17"] = { [["C\u002d17"]], [["\u0043-17"]], other = [["\u0043-18"]] },
+      ["1.5"] = { "1.50", "15e-1", other = '"1.50"' },
+      ["0"] = { "-0", "0.0", other = '"-0"' },
+    } do
+      it(("finds the subject %s in any spelling in both topics, and nobody else"):format(subject), function()
+        declare(PEOPLE)
+        local stored, emitted, expected = {}, {}, {}
+        for i, spelling in ipairs { spellings.other, unpack(spellings) } do
+          local payload = ('{"customer":%s,"name":"%s"}'):format(spelling, i == 1 and "Bo" or "Ann")
+          stored[i] = { aggregate_id = "S-" .. i, type = "Named", payload = payload }
+          emitted[i] = ('{"type":"Copied","payload":%s}'):format(payload)
+          expected[i] = i == 1 and "Bo" or "(erased)"
+        end
+        app:append(stored)
+        app:ok("emit", { stdin = application.ndjson(emitted) })
+        app:moontide("forget", "customer=" .. subject)
+        assert.same({ expected, expected }, { names "event-store", names "event-capture" })
+      end)
+    end
+
+    it("finds a number under the spelling that its stream has", function()
+      declare(PEOPLE)
+      app:append { { aggregate_id = "42.0", type = "Named", payload = '{"customer":42.0,"name":"Ann"}' } }
+      app:ok("forget", "customer=42.0")
+      assert.same({ "(erased)" }, names "event-store")
     end)
 
     it("finds the copies of a personal number that was written with an exponent", function()

@@ -94,7 +94,7 @@ static enum status split_subject(struct run *r, struct diag *diag)
                     other.data != NULL ? "=VALUE" : "");
 }
 
-/* The longest part that every spelling of the subject has. */
+/* The longest part that every spelling of the subject's text has. */
 static struct text common_part(const struct erasure_subject *subject, bool uuid)
 {
     struct text best = TEXT_LITERAL("");
@@ -105,6 +105,26 @@ static struct text common_part(const struct erasure_subject *subject, bool uuid)
         if (strspn(at, "-0123456789") > best.len)
             best = (struct text){at, strspn(at, "-0123456789")};
     return best;
+}
+
+/* Other programs' JSON can escape any character. It can also write a number
+ * with an exponent, whose point divides at most one half of the digits. */
+static void list_parts(struct erasure_subject *subject, bool uuid)
+{
+    struct text part = common_part(subject, uuid);
+
+    subject->parts[subject->nparts++] = TEXT_LITERAL("\\u");
+    if (erasure_work_is_number(subject->value)) {
+        while (part.len > 1 && part.data[part.len - 1] == '0')
+            part.len--;
+        if (part.len > 1)
+            subject->parts[subject->nparts++] = (struct text){
+                text_end(part) - part.len / 2, part.len / 2};
+        part.len -= part.len / 2;
+    } else if (json_check(subject->value, NULL, NULL) == STATUS_OK) {
+        part.len = 0;
+    }
+    subject->parts[subject->nparts++] = part;
 }
 
 /* Clients write UUIDs in either case, and UUID columns return lower case. */
@@ -126,7 +146,7 @@ static void list_spellings(struct erasure_subject *subject, struct arena *arena)
     if (!uuid && subject->as_tag.kind != CANONICAL_NONE &&
         !text_equal(subject->as_tag.canonical, subject->value))
         subject->spellings[subject->nspellings++] = subject->as_tag.canonical;
-    subject->plain = common_part(subject, uuid);
+    list_parts(subject, uuid);
 }
 
 /* Typed events have no tags, so their fields give the kind. */

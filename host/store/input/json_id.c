@@ -2,42 +2,62 @@
 
 #include <stdlib.h>
 
-#define DIGITS_MAX 21 /* Lua writes a longer number with an exponent */
+/* Lua writes larger and smaller numbers with an exponent. */
+#define DIGITS_MAX 21
+#define ZEROS_MAX  3 /* after the point */
+
+/* The value is 0.DIGITS times ten to the power of `point`. */
+struct digits {
+    char text[DIGITS_MAX]; /* without zeros at either end */
+    long count, point;
+};
 
 /* Works on the digits, because a double would round some fractions to whole
- * numbers. `number` ends with NUL. */
-static bool write_whole(const char *number, char out[DIGITS_MAX + 2])
+ * numbers. `number` has no sign, and ends with NUL. */
+static bool read_digits(const char *number, struct digits *d)
 {
-    const char *at = number + (*number == '-');
-    const char *end = at + strcspn(at, "eE");
+    const char *end = number + strcspn(number, "eE");
     const long exponent = *end != '\0' ? strtol(end + 1, NULL, 10) : 0;
-    const char *first = out + (*number == '-');
-    long places; /* the digits that remain before the point */
 
     if (exponent < INT32_MIN || exponent > INT32_MAX)
         return false;
-    places = (long)strcspn(at, ".eE") + exponent;
-    if (*number == '-')
-        *out++ = '-';
-    for (; at < end || (places > 0 && out > first); at += at < end) {
-        const char digit = at < end ? *at : '0';
-
-        if (digit == '.' || (places-- <= 0 && digit == '0') ||
-            (out == first && digit == '0'))
+    d->count = 0;
+    d->point = (long)strcspn(number, ".eE") + exponent;
+    while (end > number && (end[-1] == '0' || end[-1] == '.'))
+        end--;
+    for (const char *at = number; at < end; at++) {
+        if (*at == '.')
             continue;
-        if (places < 0 || out - first == DIGITS_MAX)
+        if (d->count == DIGITS_MAX)
             return false;
-        *out++ = digit;
+        if (d->count == 0 && *at == '0')
+            d->point--;
+        else
+            d->text[d->count++] = *at;
     }
-    if (out == first)
-        *out++ = '0';
-    *out = '\0';
-    return true;
+    return d->count == 0 || (d->point >= -ZEROS_MAX && d->point <= DIGITS_MAX);
+}
+
+static void write_digits(const struct digits *d, bool negative,
+                         struct buffer *out)
+{
+    if (d->count == 0) {
+        buffer_append_char(out, '0');
+        return;
+    }
+    buffer_append_string(out, negative ? "-" : "");
+    for (long i = d->point > 0 ? 0 : d->point - 1; i < d->count || i < d->point;
+         i++) {
+        if (i == d->point)
+            buffer_append_char(out, '.');
+        buffer_append_char(out, i >= 0 && i < d->count ? d->text[i] : '0');
+    }
 }
 
 struct text json_id(struct json_value value, struct buffer *out)
 {
-    char whole[DIGITS_MAX + 2];
+    struct digits digits;
+    bool negative;
 
     buffer_clear(out);
     if (value.kind == JSON_STRING)
@@ -45,9 +65,10 @@ struct text json_id(struct json_value value, struct buffer *out)
     if (value.kind != JSON_NUMBER)
         return buffer_text(out);
     buffer_append_text(out, value.raw);
-    if (write_whole(out->data, whole)) {
+    negative = out->data[0] == '-';
+    if (read_digits(out->data + negative, &digits)) {
         buffer_clear(out);
-        buffer_append_string(out, whole);
+        write_digits(&digits, negative, out);
     }
     return buffer_text(out);
 }

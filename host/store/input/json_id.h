@@ -10,8 +10,9 @@
 
 /**
  * Replaces the content of `out` with the text of a checked value, and returns
- * it. A string is decoded. A whole number such as 42.0 or 4.2e1 gives its
- * digits, and any other number stays as written. Other values give no text.
+ * it. A string is decoded. A number loses its exponent and needless zeros, so
+ * 4.2e1 gives 42 and 1.50 gives 1.5; a very large, small or long one stays as
+ * written. Other values give no text.
  */
 struct text json_id(struct json_value value, struct buffer *out);
 

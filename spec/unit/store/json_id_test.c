@@ -34,11 +34,21 @@ static void each_spelling_of_a_whole_number_gives_its_digits(void **state)
     expect(cases, sizeof(cases) / sizeof(*cases));
 }
 
-static void other_numbers_stay_as_written(void **state)
+static void a_fraction_loses_its_exponent_and_needless_zeros(void **state)
 {
     static const char *const cases[][2] = {
-        {"1.50", "1.50"},
-        {"42e-1", "42e-1"},
+        {"1.50", "1.5"}, {"42e-1", "4.2"},   {"-0.5", "-0.5"},
+        {"-0", "0"},     {"1e-4", "0.0001"}, {"10.010", "10.01"},
+    };
+
+    (void)state;
+    expect(cases, sizeof(cases) / sizeof(*cases));
+}
+
+static void extreme_numbers_stay_as_written(void **state)
+{
+    static const char *const cases[][2] = {
+        {"1e-5", "1e-5"},
         {"42.00000000000000000001", "42.00000000000000000001"},
         {"1e21", "1e21"},
         {"1e-99999999999999999999", "1e-99999999999999999999"},
@@ -65,7 +75,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_spelling_of_a_whole_number_gives_its_digits),
-        cmocka_unit_test(other_numbers_stay_as_written),
+        cmocka_unit_test(a_fraction_loses_its_exponent_and_needless_zeros),
+        cmocka_unit_test(extreme_numbers_stay_as_written),
         cmocka_unit_test(a_string_is_only_decoded_and_other_values_are_empty),
     };
 

@@ -223,9 +223,10 @@ static enum status read_rows(struct search *s, struct diag *diag)
     const struct names *names = &work->app->settings->names;
     const struct erasure_ids *origins = place->owner == OF_SAGA ? &work->sagas
                                                                 : &work->causes;
-    const struct db_value params[] = {db_texts(&work->subject->plain, 1),
-                                      db_texts(work->keys, work->nkeys),
-                                      db_texts(origins->items, origins->count)};
+    const struct db_value params[] = {
+        db_texts(work->subject->parts, work->subject->nparts),
+        db_texts(work->keys, work->nkeys),
+        db_texts(origins->items, origins->count)};
     struct db_sql sql = s->table == names->table[place->table]
                             ? *db_sql_of(work->app->db, place->statement)
                             : erasure_work_sql(work, place->statement,

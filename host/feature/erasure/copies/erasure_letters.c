@@ -99,7 +99,7 @@ static enum status rewrite_topic(struct erasure_work *work,
                                      topic->count * sizeof(*positions) + 1);
     const struct db_value params[] = {
         db_string(topic->name), db_integers(positions, topic->count),
-        db_texts(&subject->plain, searches ? 1 : 0)};
+        db_texts(subject->parts, searches ? subject->nparts : 0)};
     struct letters l = {.work = work};
     enum status status;
 

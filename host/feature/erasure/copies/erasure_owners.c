@@ -1,7 +1,6 @@
 #include "feature/erasure/copies/erasure_owners.h"
 
 #include "feature/erasure/events/json_splice.h"
-#include "store/input/json_id.h"
 
 static bool is_json(struct text text)
 {
@@ -23,10 +22,11 @@ void erasure_owners_ids(const struct erasure_subject *subject, struct text name,
     members = json_members_of(part);
     while (json_members_next(&members, &scratch, &name, &part)) {
         const bool tagged = text_equal(name, subject->tag);
+        const struct text text = event_rewrite_id(subject, part, &id);
 
         /* Other numbers are amounts. */
-        if ((tagged || part.kind == JSON_STRING) && json_id(part, &id).len > 0)
-            fn(arg, buffer_text(&id), tagged);
+        if ((tagged || part.kind == JSON_STRING) && text.len > 0)
+            fn(arg, text, tagged);
     }
     buffer_free(&scratch);
     buffer_free(&id);
@@ -36,7 +36,8 @@ static bool is_subject(const struct erasure_subject *subject,
                        struct json_value value)
 {
     struct buffer id = BUFFER_EMPTY;
-    const bool equal = event_rewrite_is_subject(subject, json_id(value, &id));
+    const bool equal = event_rewrite_is_subject(
+        subject, event_rewrite_id(subject, value, &id));
 
     buffer_free(&id);
     return equal;
@@ -191,7 +192,9 @@ static void name_part(void *arg, const struct erasure_part *part)
     struct buffer scratch = BUFFER_EMPTY;
     const struct text id = part->is_name || !n->json
                                ? part->text
-                               : json_id(json_first(part->text), &scratch);
+                               : event_rewrite_id(n->work->subject,
+                                                  json_first(part->text),
+                                                  &scratch);
     const bool is_id = event_rewrite_is_subject(n->work->subject, id);
 
     /* A number without the tag's name is an amount. */

@@ -3,7 +3,6 @@
 #include "app/deploy/facts/manifest.h"
 #include "feature/erasure/events/erasure_due.h"
 #include "feature/erasure/events/json_splice.h"
-#include "store/input/json_id.h"
 
 struct presence {
     bool named, filled;
@@ -98,6 +97,7 @@ static void add_person(void *arg, const struct erasure_person *who)
 }
 
 struct naming {
+    const struct erasure_subject *subject;
     erasure_person_fn fn;
     void *arg;
     struct erasure_person who;
@@ -112,11 +112,12 @@ static void visit(struct naming *n, struct text id)
 
 static void take_person(void *arg, struct json_value value)
 {
+    struct naming *n = arg;
     struct buffer id = BUFFER_EMPTY;
 
     if (value.kind == JSON_ARRAY)
         json_splice_children(value, take_person, arg);
-    visit(arg, json_id(value, &id));
+    visit(n, event_rewrite_id(n->subject, value, &id));
     buffer_free(&id);
 }
 
@@ -133,7 +134,8 @@ void erasure_checks_each_person(const struct erasure_work *work,
             script_event_types(work->app->script), parts[p].type);
         const struct event_personal *rule = type ? type->personal : NULL;
         const bool declared = rule != NULL && rule->subject.data != NULL;
-        struct naming n = {fn,
+        struct naming n = {work->subject,
+                           fn,
                            arg,
                            {declared ? rule->subject : work->subject->tag,
                             .rule = declared ? rule : NULL,

@@ -28,7 +28,8 @@ static enum status take_request(void *arg, struct db_rows *row,
 enum status erasure_enqueued_read(struct erasure_work *work, struct diag *diag)
 {
     struct application *app = work->app;
-    const struct db_value subject = db_texts(&work->subject->plain, 1);
+    const struct db_value subject = db_texts(work->subject->parts,
+                                             work->subject->nparts);
     bool exists = false;
     enum status status = erasure_work_has_table(
         work, app->settings->names.table[TABLE_JOB_REQUESTS], &exists, diag);

@@ -260,7 +260,8 @@ static enum status rewrite_captured(struct erasure_work *work,
     struct erasure_topic *topic = erasure_work_topic(work, TOPIC_EVENT_CAPTURE);
     const struct erasure_subject *subject = work->subject;
     const struct db_value params[] = {
-        db_texts(work->types, work->ntypes), db_texts(&subject->plain, 1),
+        db_texts(work->types, work->ntypes),
+        db_texts(subject->parts, subject->nparts),
         db_texts(subject->spellings, subject->nspellings)};
     struct candidates c = {.work = work};
     enum status status = db_rows_each(app->db,

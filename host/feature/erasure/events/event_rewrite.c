@@ -89,6 +89,14 @@ bool event_rewrite_is_subject(const struct erasure_subject *subject,
             strncasecmp(text.data, subject->value.data, text.len) == 0);
 }
 
+struct text event_rewrite_id(const struct erasure_subject *subject,
+                             struct json_value value, struct buffer *out)
+{
+    return value.kind == JSON_NUMBER && text_equal(value.raw, subject->value)
+               ? value.raw
+               : json_id(value, out);
+}
+
 struct matching {
     const struct erasure_subject *subject;
     bool found, named;
@@ -100,7 +108,8 @@ static void match_leaf(void *arg, struct json_value leaf)
     struct buffer text = BUFFER_EMPTY;
 
     m->named |= leaf.kind != JSON_NULL;
-    m->found |= event_rewrite_is_subject(m->subject, json_id(leaf, &text));
+    m->found |= event_rewrite_is_subject(
+        m->subject, event_rewrite_id(m->subject, leaf, &text));
     buffer_free(&text);
 }
 

@@ -9,6 +9,7 @@
 #ifndef HOST_FEATURE_ERASURE_EVENTS_EVENT_REWRITE_H
 #define HOST_FEATURE_ERASURE_EVENTS_EVENT_REWRITE_H
 
+#include "base/json.h"
 #include "feature/erasure/events/erased_values.h"
 #include "script/script.h"
 
@@ -19,8 +20,10 @@ struct erasure_subject {
     /* The value, its canonical text, and for a UUID its upper case. */
     struct text spellings[3];
     size_t nspellings;
-    struct text
-        plain;      /* JSON with the subject has this text; it may be empty */
+    /* JSON with the subject has one of these texts, however it is spelled. A
+     * text may be empty. */
+    struct text parts[3];
+    size_t nparts;
     struct uuid id; /* derived from both; the id of its request */
     char token[PERSONAL_TOKEN_LEN + 1];
     bool adopts; /* an event that names nobody is the subject's too */
@@ -28,6 +31,11 @@ struct erasure_subject {
 
 bool event_rewrite_is_subject(const struct erasure_subject *subject,
                               struct text text);
+
+/** Like json_id, but a number that is spelled exactly like the subject keeps
+ * that spelling, under which a request may have been made. */
+struct text event_rewrite_id(const struct erasure_subject *subject,
+                             struct json_value value, struct buffer *out);
 
 /**
  * Sets *concerns if the event has personal members of the subject, and sets

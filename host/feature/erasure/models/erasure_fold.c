@@ -6,7 +6,6 @@
 #include "base/memory.h"
 #include "feature/erasure/events/erasure_search.h"
 #include "feature/erasure/models/erasure_sides.h"
-#include "store/input/json_id.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -76,7 +75,7 @@ static void note_person(const struct erasure_work *work,
             !json_find(json_first(message->payload), type->personal->member,
                        &value))
             return;
-        id = json_id(value, &scratch);
+        id = event_rewrite_id(work->subject, value, &scratch);
     }
     if (id.len > 0 && map_get(&merge->people, id) == MAP_ABSENT)
         (void)map_put(&merge->people, arena_copy(merge->arena, id), 0, &added);

@@ -45,8 +45,9 @@ static enum status take_holder(void *arg, struct db_rows *row,
 static enum status find_keys(struct search *s, struct diag *diag)
 {
     struct erasure_work *work = s->work;
-    const struct db_value params[] = {db_string(s->projection),
-                                      db_texts(&work->subject->plain, 1)};
+    const struct db_value params[] = {
+        db_string(s->projection),
+        db_texts(work->subject->parts, work->subject->nparts)};
     struct db_sql sql = *db_sql_of(work->app->db, SQL_ERASURE_TOPIC_HOLDERS);
 
     for (size_t i = 0; i < work->nkeys; i++)

@@ -1,7 +1,6 @@
 #include "feature/erasure/verify/erasure_evidence.h"
 
 #include "feature/erasure/events/json_splice.h"
-#include "store/input/json_id.h"
 
 #define CERTAIN 3 /* outweighs the numbers of an id and a key together */
 
@@ -75,7 +74,7 @@ static void add_scalar(void *arg, struct text name, struct json_value value)
     struct scale *s = arg;
     struct buffer text = BUFFER_EMPTY;
 
-    add_text(s, json_id(value, &text),
+    add_text(s, event_rewrite_id(s->evidence->work->subject, value, &text),
              text_equal(name, s->evidence->work->subject->tag));
     buffer_free(&text);
 }
