@@ -61,7 +61,7 @@ static bool may_accept(const struct saga_steps *steps, struct text type)
 }
 
 struct recovery {
-    struct saga_slot *slot;
+    struct text *id;
     struct arena *arena;
 };
 
@@ -70,8 +70,23 @@ static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
     const struct recovery *r = arg;
 
     (void)diag;
-    r->slot->chain = with_id(TEXT_NONE, db_get_text(row, 0), r->arena);
+    if (r->id->data == NULL && !db_is_null(row, 0))
+        *r->id = arena_copy(r->arena, db_get_text(row, 0));
+    if (r->id->data == NULL && !db_is_null(row, 1))
+        *r->id = outgoing_member(r->arena, db_get_text(row, 1), MEMBER);
     return STATUS_OK;
+}
+
+enum status saga_correlation_stored(struct db *db, struct text saga_type,
+                                    struct text saga_id, struct arena *arena,
+                                    struct text *id, struct diag *diag)
+{
+    *id = TEXT_NONE;
+    return db_rows_each(
+        db,
+        DB_BIND(saga_table_sql(db, saga_type, SQL_SAGA_STEPS_CORRELATION),
+                db_text_value(saga_type), db_text_value(saga_id)),
+        take_id, &(struct recovery){id, arena}, diag);
 }
 
 enum status saga_correlation_load(struct saga_batch *b, struct db *db,
@@ -86,17 +101,16 @@ enum status saga_correlation_load(struct saga_batch *b, struct db *db,
                                  ? map_get(&b->ids, units[i].key)
                                  : MAP_ABSENT;
         struct saga_slot *s = slot != MAP_ABSENT ? &b->slots[slot] : NULL;
+        struct text id;
 
         if (s == NULL || s->steps == NULL || s->chain.data != NULL ||
             !may_accept(s->steps, units[i].message->type) ||
             !lacks_id(units[i].message, &b->arena))
             continue;
-        status = db_rows_each(
-            db,
-            DB_BIND(saga_table_sql(db, text_of(d->name),
-                                   SQL_SAGA_STEPS_CORRELATION),
-                    db_string(d->name), db_text_value(s->row.saga_id)),
-            take_id, &(struct recovery){s, &b->arena}, diag);
+        status = saga_correlation_stored(db, text_of(d->name), s->row.saga_id,
+                                         &b->arena, &id, diag);
+        if (status == STATUS_OK && id.data != NULL)
+            s->chain = with_id(TEXT_NONE, id, &b->arena);
     }
     return status;
 }

@@ -7,6 +7,13 @@
 
 #include "model/saga/saga_batch.h"
 
+/** Sets *id to the correlation id of the saga's first command that is still in
+ * the outbox, in `arena`, or to TEXT_NONE. Statuses as db_query. */
+enum status saga_correlation_stored(struct db *db, struct text saga_type,
+                                    struct text saga_id, struct arena *arena,
+                                    struct text *id,
+                                    struct diag *diag) MUST_CHECK;
+
 /** A late success finds no timeout, so this recovers the chain of its saga from
  * the outbox. Call it after the batch is loaded. */
 enum status saga_correlation_load(struct saga_batch *batch, struct db *db,

@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "engine/rows/deadline.h"
+#include "model/saga/saga_correlation.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_fresh.h"
 #include "model/saga/saga_step_reason.h"
@@ -174,23 +175,16 @@ static enum status write_chain(const struct operate_env *env,
                                const struct saga_step_subject *subject,
                                struct buffer *out, struct diag *diag)
 {
-    struct db_rows *rows;
-    bool found = false, first = true;
-    enum status status = db_query(
-        env->db,
-        DB_BIND(saga_table_sql(env->db, subject->saga_type,
-                               SQL_SAGA_STEPS_CORRELATION),
-                db_text_value(subject->saga_type),
-                db_text_value(subject->saga_id)),
-        &rows, diag);
+    struct arena scratch = ARENA_EMPTY;
+    struct text id;
+    bool first = true;
+    const enum status status = saga_correlation_stored(
+        env->db, subject->saga_type, subject->saga_id, &scratch, &id, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    status = db_next(rows, &found, diag);
     buffer_append_char(out, '{');
-    if (status == STATUS_OK && found)
-        json_member_text(out, &first, "correlation_id", db_get_text(rows, 0));
-    db_rows_close(rows);
+    if (id.data != NULL)
+        json_member_text(out, &first, "correlation_id", id);
+    arena_free(&scratch);
     json_member_text(out, &first, "saga_id", subject->saga_id);
     json_member_text(out, &first, "saga_type", subject->saga_type);
     buffer_append_char(out, '}');

@@ -1,5 +1,6 @@
 -- The command ids and correlation ids of a saga's messages.
 local dialect = require "spec.support.dialect"
+local json = require("moontide").json
 local kit = require "spec.support.kit"
 
 local STEPS = [[
@@ -67,6 +68,23 @@ dialect.each(function(database)
       rig:run()
       give "Paid"
       assert.same({ FIRST, FIRST, FIRST }, chains())
+    end)
+
+    it("is recovered from the outbox with all its characters, even a NUL", function()
+      local id, found = 'a\0b "c"\n\\', {}
+      rig = kit.start(database, STEPS)
+      give("RanLow", { correlation_id = id })
+      rig:run()
+      rig.host:advance "1m"
+      rig:run()
+      give "Voided"
+      rig:run()
+      give "Paid"
+      rig:run()
+      for i, row in ipairs(rig:query "SELECT metadata FROM OUTBOX") do
+        found[i] = json.decode(row.metadata).correlation_id
+      end
+      assert.same({ id, id, id }, found)
     end)
   end)
 end)
