@@ -133,7 +133,7 @@ dialect.each(function(database)
         -- Only the host's file readers derive a UUIDv5 from another kind of id.
         local derives = vector.derived_id and append == by_the_host
         local refused = vector.calls[#vector.calls].fault and not derives
-        it(vector.name .. (refused and " is refused" or " is kept"), function()
+        it(vector.name:gsub("\n", "n") .. (refused and " is refused" or " is kept"), function()
           if database.name == "hsqldb" and vector.name == "a time in the year 0" then
             return assert.matches("its calendar lacks that day", answers[i][1].fault)
           end
