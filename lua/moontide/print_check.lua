@@ -125,6 +125,9 @@ return {
     end
     for _, note in ipairs(report.exposed) do out:say("  %s", note) end
     out:say ""
+    local library = report.client_library
+    out:say("Client library for %s: %s %s", library.databases, library.name, library.version)
+    out:say ""
     out:say "Configuration and scripts are valid."
     if #report.warnings > 0 then
       out:say ""

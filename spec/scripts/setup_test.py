@@ -1,4 +1,4 @@
-"""Setting up on a machine without dpkg and apt, or with an old JDK."""
+"""Setting up on a machine without dpkg and apt, with Oracle's client, or with an old JDK."""
 
 import os
 import pathlib
@@ -38,6 +38,27 @@ class OtherMachine(unittest.TestCase):
         self.assertEqual(["libjs-chart.js", "libuv1-dev"],
                          [line.split()[0] for line in done.stderr.splitlines()[1:]])
         self.assertIn("the library libuv", done.stderr)
+
+    def test_accepts_the_client_library_of_oracle(self):
+        self.program("pkg-config", 'test "$2" != libmariadb')
+        done = self.setup("demo")
+        self.assertEqual((0, ""), (done.returncode, done.stderr))
+        self.program("pkg-config", 'test "$2" != libmariadb -a "$2" != mysqlclient')
+        self.assertIn("the library libmariadb or mysqlclient", self.setup("demo").stderr)
+
+    def test_removes_no_package(self):
+        """This apt-get has a conflict, and the programs that would change the machine do nothing."""
+        self.program("pkg-config", 'test "$2" != libuv')
+        self.program("apt-get", f"""case "$*" in *--no-remove*) exit 100 ;;
+                                    install*) : >{self.bin}/removed ;; esac""")
+        self.program("id", "echo 0")
+        self.program("env", 'shift; exec "$@"')
+        for name in ("tee", "chmod", "rm", "grep"):
+            self.program(name, "while read -r _; do :; done" if name in ("tee", "grep") else "")
+        done = self.setup("demo")
+        self.assertFalse((self.bin / "removed").exists())
+        self.assertEqual(1, done.returncode)
+        self.assertIn("would have removed a package", done.stderr)
 
     def test_refuses_an_unknown_group(self):
         self.assertEqual(64, self.setup("biuld").returncode)

@@ -83,11 +83,19 @@ dialect.each(function(database)
       assert.matches("revision 2, reads from 1, payloads are checked", text, 1, true)
     end)
 
+    it("names the client library that the program has loaded for MariaDB and MySQL", function()
+      local library = app:json("check").client_library
+      local loaded = app:moontide("check", { env = { LD_TRACE_LOADED_OBJECTS = "1" } }).out
+      assert.equal(loaded:match "(libmariadb)%.so" or loaded:match "(libmysqlclient)%.so", library.name)
+      assert.matches("^%d+%.%d+%.%d+", library.version)
+      assert.matches(("MariaDB and MySQL: %s %s\n"):format(library.name, library.version), app:ok "check", 1, true)
+    end)
+
     it("gives configuration, declarations and warnings as JSON", function()
       local found = app:json "check"
-      assert.same({ "aggregates", "configuration", "configuration_file", "decisions", "declarations", "event_types",
-        "exposed", "inboxes", "outboxes", "policy", "publishers", "queries", "schedules", "scripts", "sources",
-        "warnings" }, keys(found))
+      assert.same({ "aggregates", "client_library", "configuration", "configuration_file", "decisions",
+        "declarations", "event_types", "exposed", "inboxes", "outboxes", "policy", "publishers", "queries", "schedules",
+        "scripts", "sources", "warnings" }, keys(found))
       assert.same({}, found.warnings)
       local by_name = {}
       for _, declaration in ipairs(found.declarations) do by_name[declaration.name] = declaration end

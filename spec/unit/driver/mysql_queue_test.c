@@ -31,7 +31,8 @@ static void a_batch_is_a_few_round_trips(void **state)
     static const struct db_column columns[] = {{"a", DB_INT64, DB_KEY}};
     static const struct db_table table = {"t", columns, 1, DB_HOST};
     struct db_value rows[2000];
-    size_t warm = on_oracle(f) ? 2000 : 1; /* MySQL prepares each size */
+    /* Without arrays, each number of rows needs its own statement. */
+    size_t warm = on_oracle(f) || !mysql_client_pipelines() ? 2000 : 1;
     int64_t before;
 
     for (int i = 0; i < 2000; i++)
@@ -47,7 +48,11 @@ static void a_batch_is_a_few_round_trips(void **state)
     for (int i = 0; i < 50; i++)
         queue_one(f, INSERT, i, 1, 1);
     commit(f);
-    assert_int_equal(db_round_trips(f->db) - before, on_oracle(f) ? 3 : 2);
+    if (mysql_client_pipelines())
+        assert_int_equal(db_round_trips(f->db) - before, on_oracle(f) ? 3 : 2);
+    else /* 2000 rows are 11 lists; the commit takes two round trips */
+        assert_int_equal(db_round_trips(f->db) - before,
+                         11 + (on_oracle(f) ? 11 : 2000) + 50 + 2);
     assert_int_equal(raw_number(f, "SELECT count(*) FROM t"), 51);
 }
 

@@ -64,9 +64,11 @@ static void queued_statements_do_not_wait_one_after_the_other(void **state)
     assert_int_equal(db_commit(f->db, NULL, &f->diag), STATUS_CONFLICT);
     assert_true(clock_monotonic() - began < 10 * CLOCK_SECOND);
     raw_run(f, "ROLLBACK");
-    /* 39 answers were outstanding, so the connection was dropped */
-    assert_int_equal(db_begin(f->db, &f->diag), STATUS_LOST);
-    ok(f, db_reopen(f->db, &f->diag));
+    /* With 39 answers outstanding, the connection was dropped. */
+    if (mysql_client_pipelines()) {
+        assert_int_equal(db_begin(f->db, &f->diag), STATUS_LOST);
+        ok(f, db_reopen(f->db, &f->diag));
+    }
     begin(f);
     run(f, "INSERT INTO t VALUES (5, 0)");
     commit(f);
@@ -238,9 +240,11 @@ static void a_connection_given_up_for_a_lock_says_why(void **state)
         queue_one(f, "UPDATE t SET b = ?1 WHERE a = 1", i, 1, i);
     assert_int_equal(db_commit(f->db, NULL, &f->diag), STATUS_CONFLICT);
     assert_says(f, "Lock wait timeout");
-    assert_int_equal(db_begin(f->db, &f->diag), STATUS_LOST);
-    assert_says(f, "the connection to the database is lost: Lock wait");
-    ok(f, db_reopen(f->db, &f->diag));
+    if (mysql_client_pipelines()) { /* otherwise the connection is kept */
+        assert_int_equal(db_begin(f->db, &f->diag), STATUS_LOST);
+        assert_says(f, "the connection to the database is lost: Lock wait");
+        ok(f, db_reopen(f->db, &f->diag));
+    }
     raw_run_on(other, "ROLLBACK");
     mysql_close(other);
     begin(f);

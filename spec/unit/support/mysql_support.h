@@ -18,12 +18,11 @@
 #include <unistd.h>
 
 #include <cmocka.h>
-#include <mysql.h>
 
 #include "base/buffer.h"
 #include "base/clock.h"
 #include "driver/db/db.h"
-#include "driver/db/mysql/mysql_url.h"
+#include "driver/db/mysql/mysql_client.h"
 #include "driver/db/shape.h"
 
 #define INSERT "INSERT INTO t (a) VALUES (?1)"

@@ -1,10 +1,8 @@
 #include "driver/db/mysql/mysql_session.h"
 
-#include "base/clock.h"
 #include "base/memory.h"
+#include "driver/db/client_library.h"
 #include "driver/db/url.h"
-
-#include <stdio.h>
 
 /* --- session -------------------------------------------------------------- */
 
@@ -43,7 +41,7 @@ static enum status connect_server(const struct db_options *options,
 
 static int socket_of(const struct db_session *session)
 {
-    return session->broken ? -1 : mysql_get_socket(session->handle);
+    return session->broken ? -1 : mysql_client.socket(session->handle);
 }
 
 static uint64_t server_id(const struct db_session *session)
@@ -72,209 +70,7 @@ static enum status reconnect(struct db_session *session, const char *url,
     return mysql_connect_open(session, diag);
 }
 
-static enum status check_usable(struct db_session *session, struct diag *diag)
-{
-    mysql_connect_revive(session);
-    if (!session->broken)
-        return STATUS_OK;
-    return diag_set(diag, STATUS_LOST,
-                    "the connection to the database is lost");
-}
-
-/* --- transactions --------------------------------------------------------- */
-
-static void begun(struct db_session *session, bool writes)
-{
-    session->writes = writes;
-    session->in_transaction = true;
-    session->schema = false;
-    session->gone = false;
-}
-
-/* Ends the implicit transaction of a statement that ran outside an explicit
- * one. */
-static enum status end_alone(struct db_session *session, enum status status,
-                             struct diag *diag)
-{
-    struct diag unseen;
-
-    if (session->in_transaction || session->broken)
-        return status;
-    if (session->touched && status == STATUS_OK)
-        status = mysql_statement_run(session, "COMMIT", diag);
-    else if (session->touched &&
-             mysql_statement_run(session, "ROLLBACK", &unseen) != STATUS_OK)
-        session->broken = true;
-    session->touched = false;
-    return status;
-}
-
-/* Like end_alone, after statements that have only read. */
-static enum status end_reading(struct db_session *session, enum status status,
-                               struct diag *diag)
-{
-    if (status != STATUS_OK || session->in_transaction || session->broken ||
-        !session->touched)
-        return end_alone(session, status, diag);
-    session->touched = false;
-    return mysql_owed_send(session, "COMMIT", diag);
-}
-
-/* Without autocommit, the first statement begins the transaction. A read-only
- * transaction sets its isolation level and snapshot in one round trip. */
-static enum status begin(struct db_session *session, bool write,
-                         struct diag *diag)
-{
-    enum status status = check_usable(session, diag);
-
-    if (status == STATUS_OK) /* an earlier result may still be open */
-        status = end_alone(session, status, diag);
-    if (status == STATUS_OK && !write) {
-        status = mysql_statement_run_two(
-            session, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
-            "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY", diag);
-        session->touched = true;
-    } else if (status == STATUS_OK) {
-        status = mysql_galera_begin(session, diag);
-    }
-    if (status == STATUS_OK)
-        begun(session, write);
-    return status;
-}
-
-static enum status end_transaction(struct db_session *session, const char *how,
-                                   struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    mysql_rows_end_all(session);
-    session->guarded = false;
-    if (session->touched)
-        status = session->writes ? mysql_statement_run(session, how, diag)
-                                 : mysql_owed_send(session, how, diag);
-    session->touched = false;
-    return status;
-}
-
-static enum status run_query_int(struct db_session *session, const char *text,
-                                 int64_t *value, struct diag *diag)
-{
-    struct db_sql sql = db_sql_make(text_of(text), DB_HOST);
-    struct db_rows *rows;
-    enum status status;
-    bool more;
-
-    *value = 0;
-    status = mysql_rows_query(session, &sql, NULL, 0, &rows, diag);
-    if (status != STATUS_OK)
-        return status;
-    status = mysql_rows_next(rows, &more, diag);
-    if (status == STATUS_OK && more && mysql_value_type(rows, 0) != DB_NULL)
-        *value = mysql_value_int64(rows, 0);
-    mysql_rows_close(rows);
-    return status;
-}
-
-static bool release_schema_lock(struct db_session *session)
-{
-    char text[128];
-
-    (void)snprintf(text, sizeof(text), "DO RELEASE_LOCK(%s)",
-                   session->server->schema_lock);
-    return mysql_statement_run(session, text, NULL) == STATUS_OK;
-}
-
-/* DDL commits implicitly, so a transaction cannot exclude another host that
- * creates tables. A lock named after the database is used instead. */
-static enum status begin_schema(struct db_session *session, struct diag *diag)
-{
-    int64_t seconds = session->busy_timeout / CLOCK_SECOND;
-    int64_t got = 0;
-    char text[128];
-    enum status status = check_usable(session, diag);
-
-    if (status == STATUS_OK)
-        status = mysql_fence_check(session, diag);
-    if (status != STATUS_OK)
-        return status;
-    (void)snprintf(text, sizeof(text), "SELECT GET_LOCK(%s, %d)",
-                   session->server->schema_lock,
-                   seconds < 1 ? 1 : (int)seconds);
-    status = run_query_int(session, text, &got, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (got != 1)
-        return diag_set(diag, STATUS_CONFLICT,
-                        "another program is creating tables in this database; "
-                        "timed out after %.1f seconds",
-                        (double)session->busy_timeout / CLOCK_SECOND);
-    status = mysql_galera_lock_schema(session, diag);
-    if (status != STATUS_OK) {
-        session->broken = session->broken || !release_schema_lock(session);
-        return status;
-    }
-    begun(session, true);
-    session->schema = true;
-    return STATUS_OK;
-}
-
-static bool end_schema(struct db_session *session)
-{
-    if (!session->schema)
-        return true;
-    session->schema = false;
-    mysql_galera_unlock_schema(session);
-    return release_schema_lock(session);
-}
-
-static bool roll_back(struct db_session *session, struct diag *why)
-{
-    enum status status = STATUS_LOST;
-
-    session->in_transaction = false;
-    session->gone = false;
-    if (!session->broken)
-        status = end_transaction(session, "ROLLBACK", why);
-    if (session->broken || status != STATUS_OK || !end_schema(session))
-        session->broken = true;
-    session->schema = false;
-    return !session->broken;
-}
-
-/* The transaction ends whether or not COMMIT succeeds, but only some errors
- * prove that nothing was committed. */
-static enum status commit(struct db_session *session, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    if (session->gone) {
-        (void)roll_back(session, NULL);
-        return diag_set(diag, STATUS_CONFLICT,
-                        "the server rolled the transaction back early; nothing "
-                        "was committed");
-    }
-    mysql_rows_end_all(session);
-    if (session->writes && session->touched)
-        status = mysql_fence_check(session, diag);
-    if (status == STATUS_OK)
-        status = mysql_galera_check_commit(session, diag);
-    if (status == STATUS_OK)
-        status = end_transaction(session, "COMMIT", diag);
-    if (status != STATUS_OK && status != STATUS_CONFLICT) {
-        session->broken = true;
-        if (diag != NULL)
-            diag->status = STATUS_LOST;
-        return STATUS_LOST;
-    }
-    if (status == STATUS_OK) {
-        session->in_transaction = false;
-        /* The COMMIT succeeded, so the next call reports the lost
-         * connection. */
-        if (!end_schema(session))
-            session->broken = true;
-    }
-    return status;
-}
+/* --- statements ----------------------------------------------------------- */
 
 static enum status run(struct db_session *session,
                        const struct db_queued *queue, size_t count,
@@ -289,8 +85,8 @@ static enum status run(struct db_session *session,
     if (status != STATUS_OK && session->fence_sent && !session->broken)
         (void)!mysql_fence_check(session, NULL);
     if (status != STATUS_OK || end == DB_END_NONE)
-        return end_reading(session, status, diag);
-    return commit(session, diag);
+        return mysql_transaction_end_reading(session, status, diag);
+    return mysql_transaction_commit(session, diag);
 }
 
 static enum status execute_behind(struct db_session *session,
@@ -299,14 +95,14 @@ static enum status execute_behind(struct db_session *session,
                                   const struct db_value *params, size_t nparams,
                                   int64_t *affected, struct diag *diag)
 {
-    enum status status = check_usable(session, diag);
+    enum status status = mysql_connect_check(session, diag);
 
     if (status == STATUS_OK)
         status = mysql_statement_execute(session, lead, sql, params, nparams,
                                          affected, diag);
     if (status == STATUS_OK && !session->in_transaction)
         status = mysql_fence_check(session, diag);
-    return end_alone(session, status, diag);
+    return mysql_transaction_end_alone(session, status, diag);
 }
 
 static enum status query_behind(struct db_session *session,
@@ -314,7 +110,7 @@ static enum status query_behind(struct db_session *session,
                                 const struct db_value *params, size_t nparams,
                                 struct db_rows **rows, struct diag *diag)
 {
-    enum status status = check_usable(session, diag);
+    enum status status = mysql_connect_check(session, diag);
 
     if (status == STATUS_OK && !session->in_transaction &&
         mysql_statement_writes(sql->text))
@@ -327,7 +123,7 @@ static enum status query_behind(struct db_session *session,
     if (status == STATUS_OK && session->streaming != NULL &&
         !mysql_statement_writes(sql->text))
         return STATUS_OK;
-    if (end_alone(session, status, diag) == STATUS_OK)
+    if (mysql_transaction_end_alone(session, status, diag) == STATUS_OK)
         return STATUS_OK;
     if (status == STATUS_OK) {
         mysql_rows_close(*rows);
@@ -372,7 +168,8 @@ static void close_rows(struct db_rows *rows)
     const bool reads = statement != NULL && statement->origin == DB_HOST;
 
     mysql_rows_close(rows);
-    (void)(reads ? end_reading : end_alone)(session, STATUS_OK, NULL);
+    (void)(reads ? mysql_transaction_end_reading
+                 : mysql_transaction_end_alone)(session, STATUS_OK, NULL);
 }
 
 static enum status lookup_behind(struct db_session *session,
@@ -382,13 +179,13 @@ static enum status lookup_behind(struct db_session *session,
                                  db_lookup_fn fn, void *arg, struct diag *diag)
 {
     struct db_lead lead = {queue, count, count};
-    enum status status = check_usable(session, diag);
+    enum status status = mysql_connect_check(session, diag);
 
     if (status == STATUS_OK)
         status = mysql_lookup(session, &lead, table, keys, nkeys, fn, arg,
                               diag);
     *failed = lead.failed;
-    return end_reading(session, status, diag);
+    return mysql_transaction_end_reading(session, status, diag);
 }
 
 static enum status lookup(struct db_session *session,
@@ -407,7 +204,7 @@ static enum status lookup(struct db_session *session,
 static enum status check_ddl(struct db_session *session, struct diag *diag)
 {
     if (!session->in_transaction || session->schema)
-        return check_usable(session, diag);
+        return mysql_connect_check(session, diag);
     return diag_set(diag, STATUS_PERMANENT,
                     "tables cannot be created inside a transaction: this "
                     "database would commit it");
@@ -420,7 +217,7 @@ static enum status script(struct db_session *session, struct text text,
 
     if (status == STATUS_OK)
         status = mysql_statement_script(session, text, origin, diag);
-    return end_alone(session, status, diag);
+    return mysql_transaction_end_alone(session, status, diag);
 }
 
 static enum status create_table(struct db_session *session,
@@ -430,7 +227,7 @@ static enum status create_table(struct db_session *session,
 
     if (status == STATUS_OK)
         status = mysql_shape_create(session, shape, diag);
-    return end_alone(session, status, diag);
+    return mysql_transaction_end_alone(session, status, diag);
 }
 
 static enum status alter_table(struct db_session *session,
@@ -441,53 +238,19 @@ static enum status alter_table(struct db_session *session,
 
     if (status == STATUS_OK)
         status = mysql_shape_alter(session, alteration, diag);
-    return end_alone(session, status, diag);
+    return mysql_transaction_end_alone(session, status, diag);
 }
 
 static enum status describe_table(struct db_session *session, const char *name,
                                   struct arena *arena, struct db_shape *shape,
                                   bool *exists, struct diag *diag)
 {
-    enum status status = check_usable(session, diag);
+    enum status status = mysql_connect_check(session, diag);
 
     if (status == STATUS_OK)
         status = mysql_shape_describe(session, name, arena, shape, exists,
                                       diag);
-    return end_alone(session, status, diag);
-}
-
-static enum status run_numbered(struct db_session *session, const char *what,
-                                int depth, struct diag *diag)
-{
-    char text[64];
-
-    if (session->gone)
-        return diag_set(diag, STATUS_CONFLICT,
-                        "the server rolled the whole transaction back");
-    if (session->broken)
-        return check_usable(session, diag);
-    (void)snprintf(text, sizeof(text), "%s moontide_%d", what, depth);
-    session->touched = true;
-    return mysql_statement_run(session, text, diag);
-}
-
-static enum status savepoint(struct db_session *session, int depth,
-                             struct diag *diag)
-{
-    return run_numbered(session, "SAVEPOINT", depth, diag);
-}
-
-static enum status release(struct db_session *session, int depth,
-                           struct diag *diag)
-{
-    return run_numbered(session, "RELEASE SAVEPOINT", depth, diag);
-}
-
-/* The savepoint needs no release: the next one at this depth replaces it. */
-static enum status rollback_to(struct db_session *session, int depth,
-                               struct diag *diag)
-{
-    return run_numbered(session, "ROLLBACK TO SAVEPOINT", depth, diag);
+    return mysql_transaction_end_alone(session, status, diag);
 }
 
 #define NOW_QUERY "SELECT CAST(UTC_TIMESTAMP(6) AS DATETIME(6))"
@@ -497,7 +260,7 @@ static enum status now(struct db_session *session, int64_t *now_us,
 {
     struct db_sql sql = db_sql_make(TEXT_LITERAL(NOW_QUERY), DB_HOST);
     struct db_rows *rows;
-    enum status status = check_usable(session, diag);
+    enum status status = mysql_connect_check(session, diag);
     bool touched = session->touched;
     bool more;
 
@@ -515,12 +278,13 @@ static enum status now(struct db_session *session, int64_t *now_us,
 
 static enum status check_writable(struct db_session *session, struct diag *diag)
 {
-    enum status status = check_usable(session, diag);
+    enum status status = mysql_connect_check(session, diag);
 
     if (status != STATUS_OK)
         return status;
     session->touched = true;
-    return end_alone(session, mysql_fence_writable(session, diag), diag);
+    return mysql_transaction_end_alone(
+        session, mysql_fence_writable(session, diag), diag);
 }
 
 /* The server does not show metadata locks by default, so this takes every
@@ -549,7 +313,7 @@ static int64_t round_trips(const struct db_session *session)
     return session->round_trips;
 }
 
-/* Only records the wait. mysql_connect_limits applies it before a script's next
+/* Only records the wait. mysql_limits_append applies it before a script's next
  * statement. */
 static const char *lock_wait(struct db_session *session, enum db_wait wait)
 {
@@ -574,6 +338,13 @@ static const struct db_dialect *dialect_of(const struct db_session *session)
     return &session->server->dialect;
 }
 
+struct client_library client_library_chosen(void)
+{
+    return (struct client_library){.databases = "MariaDB and MySQL",
+                                   .name = mysql_client.name,
+                                   .version = mysql_get_client_info()};
+}
+
 const struct db_driver db_mysql_driver = {
     .dialect = dialect_of,
     .accepts = mysql_url_accepts,
@@ -582,17 +353,17 @@ const struct db_driver db_mysql_driver = {
     .disconnect = disconnect,
     .reconnect = reconnect,
     .socket = socket_of,
-    .busy_timeout = mysql_connect_busy_timeout,
+    .busy_timeout = mysql_limits_busy_timeout,
     .server_id = server_id,
     .unproven = unproven,
     .check_writable = check_writable,
-    .begin = begin,
-    .begin_schema = begin_schema,
+    .begin = mysql_transaction_begin,
+    .begin_schema = mysql_transaction_begin_schema,
     .run = run,
-    .rollback = roll_back,
-    .savepoint = savepoint,
-    .rollback_to = rollback_to,
-    .release = release,
+    .rollback = mysql_transaction_rollback,
+    .savepoint = mysql_transaction_savepoint,
+    .rollback_to = mysql_transaction_rollback_to,
+    .release = mysql_transaction_release,
     .execute = execute,
     .query = query,
     .behind = behind,

@@ -93,12 +93,15 @@ static bool is_join(const struct db_queued *item)
     return item->what == DB_UPDATE || item->what == DB_DELETE;
 }
 
-size_t mysql_bulk_fit(const struct db_queued *item, const struct db_value *rows,
+size_t mysql_bulk_fit(const struct mysql_server *server,
+                      const struct db_queued *item, const struct db_value *rows,
                       size_t nrows)
 {
     size_t width = item->table->ncolumns;
     size_t size = SIZE(MYSQL_LISTED_ROWS);
 
+    if (is_join(item) && !server->joins_values)
+        return 1;
     for (size_t i = 0; is_join(item) && i < nrows * width; i++) {
         if (mysql_param_size(&rows[i]) > JOINED_BYTES_MAX)
             nrows = i / width;

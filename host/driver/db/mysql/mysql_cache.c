@@ -124,7 +124,7 @@ static bool prepare_once(struct db_session *session, MYSQL_STMT *handle,
 {
     int failed;
 
-    mysql_connect_watch(session, false);
+    mysql_limits_watch(session, false);
     failed = mysql_stmt_prepare(handle, text->data, text->len);
     return !mysql_watch_disarm(session->watch) && failed == 0;
 }

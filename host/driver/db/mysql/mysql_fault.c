@@ -6,13 +6,19 @@
 #include <inttypes.h>
 #include <mysqld_error.h>
 
-/* MySQL or MariaDB error codes that the client library's header lacks. */
+/* MySQL or MariaDB error codes that one of the client libraries' headers lacks.
+ */
 #define ERROR_FILE_CREATE       1
 #define ERROR_FILE_WRITE        3 /* "Error writing file ... Errcode: 28" */
 #define ERROR_NO_MEMORY         5
 #define ERROR_NO_FILE_HANDLES   23
+#define ERROR_DISK_FULL         1021
 #define ERROR_CLUSTER_NOT_READY 1047 /* a Galera node outside the cluster */
+#define ERROR_NORMAL_SHUTDOWN   1077
+#define ERROR_GOT_SIGNAL        1078
 #define ERROR_FORCED_RECOVERY   1881
+#define ERROR_CONNECTION_KILLED 1927
+#define ERROR_STATEMENT_TIMEOUT 1969
 #define ERROR_QUERY_TIMEOUT     3024 /* MySQL's equivalent of MariaDB's 1969 */
 #define ERROR_REPLICATION_HOOK  3100 /* a replication member left its group */
 #define ERROR_CERTIFICATION     3101 /* a conflict with another member */
@@ -25,6 +31,8 @@
 #define ERROR_CLIENT_SILENT     4031
 #define ERROR_PRIMARY_CHANGES   4094 /* the group is moving its primary */
 #define ERROR_SERVER_LOST_WHILE 2055
+#define ERROR_NET_READ          5013
+#define ERROR_NET_WRITE         5014
 
 enum error_class {
     CLASS_PERMANENT,
@@ -61,16 +69,16 @@ static const struct {
     {CR_NEW_STMT_METADATA, CLASS_STALE},
     {CR_SERVER_GONE_ERROR, CLASS_LOST},
     {CR_SSL_CONNECTION_ERROR, CLASS_LOST}, /* any I/O error under TLS */
-    {CR_ERR_NET_READ, CLASS_LOST},
-    {CR_ERR_NET_WRITE, CLASS_LOST},
+    {ERROR_NET_READ, CLASS_LOST},
+    {ERROR_NET_WRITE, CLASS_LOST},
     {ER_UNKNOWN_STMT_HANDLER, CLASS_LOST}, /* a pooler changed the session */
     {CR_SERVER_LOST, CLASS_LOST},
     {CR_COMMANDS_OUT_OF_SYNC, CLASS_LOST},
     {CR_MALFORMED_PACKET, CLASS_LOST},
     {ERROR_SERVER_LOST_WHILE, CLASS_LOST},
     {ER_SERVER_SHUTDOWN, CLASS_LOST},
-    {ER_NORMAL_SHUTDOWN, CLASS_LOST},
-    {ER_GOT_SIGNAL, CLASS_LOST},
+    {ERROR_NORMAL_SHUTDOWN, CLASS_LOST},
+    {ERROR_GOT_SIGNAL, CLASS_LOST},
     {ER_SHUTDOWN_COMPLETE, CLASS_LOST},
     {ER_ABORTING_CONNECTION, CLASS_LOST},
     {ER_NET_READ_ERROR_FROM_PIPE, CLASS_LOST},
@@ -82,7 +90,7 @@ static const struct {
     {ER_NET_ERROR_ON_WRITE, CLASS_LOST},
     {ER_NET_WRITE_INTERRUPTED, CLASS_LOST},
     {ER_NEW_ABORTING_CONNECTION, CLASS_LOST},
-    {ER_CONNECTION_KILLED, CLASS_LOST},
+    {ERROR_CONNECTION_KILLED, CLASS_LOST},
     {ER_SERVER_OFFLINE_MODE, CLASS_LOST},
     {ERROR_REPLICATION_HOOK, CLASS_LOST},
     {ERROR_PRIMARY_CHANGES, CLASS_LOST},
@@ -123,7 +131,7 @@ static const struct {
     {ER_STMT_CACHE_FULL, CLASS_UNAVAILABLE},
     {ER_BINLOG_LOGGING_IMPOSSIBLE, CLASS_UNAVAILABLE},
     {ER_MAX_PREPARED_STMT_COUNT_REACHED, CLASS_UNAVAILABLE},
-    {ER_DISK_FULL, CLASS_UNAVAILABLE},
+    {ERROR_DISK_FULL, CLASS_UNAVAILABLE},
     {ER_ERROR_ON_WRITE, CLASS_UNAVAILABLE},
     {ER_RECORD_FILE_FULL, CLASS_UNAVAILABLE},
     {ER_GET_ERRNO, CLASS_UNAVAILABLE},
@@ -133,7 +141,7 @@ static const struct {
     {CR_CONNECTION_ERROR, CLASS_UNAVAILABLE},
     {CR_CONN_HOST_ERROR, CLASS_UNAVAILABLE},
     {CR_UNKNOWN_HOST, CLASS_UNAVAILABLE},
-    {ER_STATEMENT_TIMEOUT, CLASS_TIME},
+    {ERROR_STATEMENT_TIMEOUT, CLASS_TIME},
     {ERROR_QUERY_TIMEOUT, CLASS_TIME},
     {ER_NET_PACKET_TOO_LARGE, CLASS_SIZE},
     {CR_NET_PACKET_TOO_LARGE, CLASS_SIZE},
@@ -192,7 +200,7 @@ static void roll_all_back(struct db_session *session)
         session->fence_sent)
         return;
     session->round_trips++;
-    mysql_connect_watch(session, false);
+    mysql_limits_watch(session, false);
     if (mysql_query(session->handle, "ROLLBACK") != 0)
         session->broken = true;
     mysql_watch_disarm(session->watch);

@@ -65,7 +65,7 @@ static enum status check(struct db_session *session, const char *or_else,
         mysql_owed_read(session, diag) != STATUS_OK)
         return STATUS_LOST;
     session->fence_sent = false;
-    mysql_connect_watch(session, false);
+    mysql_limits_watch(session, false);
     if (mysql_read_query_result(session->handle) == 0)
         result = mysql_store_result(session->handle);
     mysql_watch_disarm(session->watch);

@@ -12,7 +12,7 @@ enum status mysql_owed_send(struct db_session *session, const char *text,
                             struct diag *diag)
 {
     /* On Galera, these statements can fail and leave the session usable. */
-    if (session->galera)
+    if (session->galera || !mysql_client_pipelines())
         return mysql_statement_run(session, text, diag);
     mysql_rows_buffer(session);
     if (session->owed == OWED_MAX &&
@@ -30,7 +30,7 @@ enum status mysql_owed_read(struct db_session *session, struct diag *diag)
         bool failed;
 
         session->owed--;
-        mysql_connect_watch(session, false);
+        mysql_limits_watch(session, false);
         failed = mysql_read_query_result(session->handle) != 0;
         if (mysql_watch_disarm(session->watch) || failed) {
             session->owed = 0;
@@ -43,8 +43,8 @@ enum status mysql_owed_read(struct db_session *session, struct diag *diag)
 void mysql_owed_close(struct db_session *session)
 {
     if (session->owed > 0 && !session->broken &&
-        poll(&(struct pollfd){mysql_get_socket(session->handle), POLLIN, 0}, 1,
-             (int)(DRIVER_CLOSE_US / 1000)) > 0)
+        poll(&(struct pollfd){mysql_client.socket(session->handle), POLLIN, 0},
+             1, (int)(DRIVER_CLOSE_US / 1000)) > 0)
         (void)!mysql_owed_read(session, NULL);
     session->owed = 0;
 }

@@ -319,13 +319,11 @@ struct db_value *mysql_param_unify(struct arena *arena,
 
 static void flag_nulls(const struct column *column, MYSQL_BIND *bind)
 {
-    char *indicators = arena_alloc(&column->session->params, column->nrows);
+    char *is_null = arena_alloc(&column->session->params, column->nrows);
 
     for (size_t i = 0; i < column->nrows; i++)
-        indicators[i] = row_of(column, i)->type == DB_NULL
-                            ? STMT_INDICATOR_NULL
-                            : STMT_INDICATOR_NONE;
-    bind->u.indicator = indicators;
+        is_null[i] = row_of(column, i)->type == DB_NULL;
+    mysql_client.set_array_nulls(bind, is_null);
 }
 
 static enum status bind_texts(const struct column *column, enum db_type type,
@@ -392,7 +390,6 @@ enum status mysql_param_bind_rows(struct db_session *session,
                                   struct diag *diag)
 {
     size_t nplaceholders = statement->placeholders.count;
-    unsigned array_size = (unsigned)nrows;
     MYSQL_BIND *binds;
 
     arena_reset(&session->params);
@@ -414,8 +411,7 @@ enum status mysql_param_bind_rows(struct db_session *session,
             return status;
         flag_nulls(&column, &binds[i]);
     }
-    (void)mysql_stmt_attr_set(statement->handle, STMT_ATTR_ARRAY_SIZE,
-                              &array_size);
+    mysql_client.set_array_size(statement->handle, (unsigned)nrows);
     if (mysql_stmt_bind_param(statement->handle, binds) != 0)
         return mysql_fault_statement(session, statement->handle, diag);
     return STATUS_OK;

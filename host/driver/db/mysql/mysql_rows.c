@@ -5,8 +5,6 @@
 #include <mysqld_error.h>
 #include <stdlib.h>
 
-#define EOF_PACKET 0xfe
-
 struct mysql_saved {
     struct mysql_saved *next;
     struct saved_cell {
@@ -124,7 +122,7 @@ enum status mysql_rows_query(struct db_session *session,
 static void discard(struct mysql_rows *rows)
 {
     rows->session->streaming = NULL;
-    mysql_connect_watch(rows->session, false);
+    mysql_limits_watch(rows->session, false);
     (void)mysql_stmt_free_result(rows->statement->handle);
     mysql_watch_disarm(rows->session->watch);
 }
@@ -186,15 +184,6 @@ static enum status fetch_long(struct mysql_rows *rows, struct diag *diag)
     return STATUS_OK;
 }
 
-/* The library does not update mysql_warning_count after a streamed result, so
- * read the count from the EOF packet. Asking would cost a round trip. */
-static bool has_warnings(const struct db_session *session)
-{
-    const unsigned char *packet = session->handle->net.read_pos;
-
-    return packet[0] == EOF_PACKET && (packet[1] != 0 || packet[2] != 0);
-}
-
 /* A SELECT only warns when it shortens a long value, or replaces it by NULL. */
 static enum status check_whole(struct db_session *session, struct diag *diag)
 {
@@ -225,7 +214,7 @@ static enum status fetch(struct mysql_rows *rows, bool *more, struct diag *diag)
     enum status status;
     int code;
 
-    mysql_connect_watch(rows->session, false);
+    mysql_limits_watch(rows->session, false);
     code = mysql_stmt_fetch(rows->statement->handle);
     if (mysql_watch_disarm(rows->session->watch))
         code = 1; /* the library's code for an error */
@@ -238,7 +227,8 @@ static enum status fetch(struct mysql_rows *rows, bool *more, struct diag *diag)
     if (rows->session->streaming == rows)
         rows->session->streaming = NULL;
     if (code == MYSQL_NO_DATA)
-        return rows->statement->origin != DB_HOST && has_warnings(rows->session)
+        return rows->statement->origin != DB_HOST &&
+                       mysql_client.has_warnings(rows->session->handle)
                    ? check_whole(rows->session, diag)
                    : STATUS_OK;
     return mysql_fault_statement(rows->session, rows->statement->handle, diag);

@@ -2,8 +2,11 @@
  * MySQL session -- the session and the functions that the files of the MySQL
  * driver share. Only this folder includes it.
  *
- *   mysql.c            transactions, the driver's table
- *   mysql_connect.c    a connection and its settings
+ *   mysql.c            the driver's table
+ *   mysql_connect.c    opens and closes a connection
+ *   mysql_settings.c   the settings of a new connection
+ *   mysql_limits.c     time limits and lock waits
+ *   mysql_transaction.c  transactions and savepoints
  *   mysql_fence.c      refuses writes to a read-only server
  *   mysql_galera.c     what a Galera cluster needs in addition
  *   mysql_fault.c      maps error codes to statuses
@@ -33,16 +36,11 @@
 #include "base/buffer.h"
 #include "base/sizes.h"
 #include "driver/db/driver.h"
+#include "driver/db/mysql/mysql_client.h"
 #include "driver/db/mysql/mysql_scan.h"
 #include "driver/db/mysql/mysql_server.h"
 #include "driver/db/mysql/mysql_url.h"
 #include "driver/db/mysql/mysql_watch.h"
-
-#include <mysql.h>
-
-#ifndef LIBMARIADB
-#error "this driver needs MariaDB Connector/C (libmariadb)"
-#endif
 
 /* Time limits in seconds. STATEMENT limits a statement's run time. After ANSWER
  * without a reply, the server is considered dead. After the host has been
@@ -140,27 +138,68 @@ struct db_session {
 enum status mysql_connect_open(struct db_session *session,
                                struct diag *diag) MUST_CHECK;
 void mysql_connect_close(struct db_session *session);
-enum status mysql_connect_busy_timeout(struct db_session *session,
-                                       int64_t timeout,
-                                       struct diag *diag) MUST_CHECK;
 /** A connection without the session's settings, or NULL. The caller closes it.
  */
 MYSQL *mysql_connect_plain(const struct mysql_url *url);
 /** Outside a transaction, replaces a connection that the server closed because
  * it was idle. A failure leaves the session broken. */
 void mysql_connect_revive(struct db_session *session);
+/** Calls mysql_connect_revive, and returns LOST if the session is broken. */
+enum status mysql_connect_check(struct db_session *session,
+                                struct diag *diag) MUST_CHECK;
+
+/* --- mysql_settings.c ----------------------------------------------------- */
+
+/** Applies and verifies the settings, and detects the kind of cluster. */
+enum status mysql_settings_apply(struct db_session *session,
+                                 struct diag *diag) MUST_CHECK;
+
+/* --- mysql_limits.c ------------------------------------------------------- */
+
+int64_t mysql_limits_lock_seconds(const struct db_session *session);
+int64_t mysql_limits_silence_seconds(const struct db_session *session);
+enum status mysql_limits_busy_timeout(struct db_session *session,
+                                      int64_t timeout,
+                                      struct diag *diag) MUST_CHECK;
 /** Arms the watch. Every call that waits for the server needs it. If `limited`,
  * the time limit applies. */
-void mysql_connect_watch(struct db_session *session, bool limited);
+void mysql_limits_watch(struct db_session *session, bool limited);
 /** Appends the statement that changes the server's limits, if any. The caller
  * must send it next. The time limit is the time left until the deadline for a
  * script's statement, and the default for the host's. */
-enum status mysql_connect_limits(struct db_session *session,
-                                 enum db_origin origin, struct buffer *text,
-                                 struct diag *diag) MUST_CHECK;
-/** Whether mysql_connect_limits would change the lock wait. */
-bool mysql_connect_changes_wait(const struct db_session *session,
-                                enum db_origin origin);
+enum status mysql_limits_append(struct db_session *session,
+                                enum db_origin origin, struct buffer *text,
+                                struct diag *diag) MUST_CHECK;
+/** Whether mysql_limits_append would change the lock wait. */
+bool mysql_limits_changes_wait(const struct db_session *session,
+                               enum db_origin origin);
+
+/* --- mysql_transaction.c -------------------------------------------------- */
+
+/* See struct db_driver for these functions. */
+enum status mysql_transaction_begin(struct db_session *session, bool write,
+                                    struct diag *diag) MUST_CHECK;
+enum status mysql_transaction_begin_schema(struct db_session *session,
+                                           struct diag *diag) MUST_CHECK;
+bool mysql_transaction_rollback(struct db_session *session, struct diag *why);
+enum status mysql_transaction_savepoint(struct db_session *session, int depth,
+                                        struct diag *diag) MUST_CHECK;
+enum status mysql_transaction_release(struct db_session *session, int depth,
+                                      struct diag *diag) MUST_CHECK;
+enum status mysql_transaction_rollback_to(struct db_session *session, int depth,
+                                          struct diag *diag) MUST_CHECK;
+
+/** OK, CONFLICT if nothing was committed, or LOST. */
+enum status mysql_transaction_commit(struct db_session *session,
+                                     struct diag *diag) MUST_CHECK;
+/** Ends the implicit transaction of a statement that ran outside an explicit
+ * one. `status` is the statement's, and is returned unless COMMIT fails. */
+enum status mysql_transaction_end_alone(struct db_session *session,
+                                        enum status status, struct diag *diag);
+/** Like mysql_transaction_end_alone, after statements that have only read. */
+enum status mysql_transaction_end_reading(struct db_session *session,
+                                          enum status status,
+                                          struct diag *diag);
 
 /* --- mysql_fence.c -------------------------------------------------------- */
 
@@ -370,7 +409,8 @@ enum status mysql_bulk_text(struct db_session *session, enum db_bulk what,
                             size_t *norder, struct diag *diag) MUST_CHECK;
 /** Returns how many of these rows fit into the next statement, for servers
  * without array binding. */
-size_t mysql_bulk_fit(const struct db_queued *item, const struct db_value *rows,
+size_t mysql_bulk_fit(const struct mysql_server *server,
+                      const struct db_queued *item, const struct db_value *rows,
                       size_t nrows);
 /** Appends a statement for `nrows` rows (see mysql_bulk_fit), with one `?` per
  * value. mysql_bulk_text must have accepted the table. */

@@ -18,7 +18,7 @@ enum status mysql_statement_run(struct db_session *session, const char *text,
         return mysql_fault_handle(session, diag);
     if (mysql_owed_read(session, diag) != STATUS_OK)
         return STATUS_LOST;
-    mysql_connect_watch(session, false);
+    mysql_limits_watch(session, false);
     failed = mysql_read_query_result(session->handle) != 0;
     failed |= mysql_watch_disarm(session->watch);
     return failed != 0 ? mysql_fault_handle(session, diag) : STATUS_OK;
@@ -31,7 +31,7 @@ enum status mysql_statement_ask(struct db_session *session, const char *text,
 
     if (status != STATUS_OK)
         return status;
-    mysql_connect_watch(session, false);
+    mysql_limits_watch(session, false);
     *result = mysql_store_result(session->handle);
     mysql_watch_disarm(session->watch);
     return *result != NULL ? STATUS_OK : mysql_fault_handle(session, diag);
@@ -44,6 +44,11 @@ enum status mysql_statement_run_two(struct db_session *session,
     const char *texts[] = {first, second};
     enum status status = STATUS_OK;
 
+    if (!mysql_client_pipelines()) {
+        status = mysql_statement_run(session, first, diag);
+        return status == STATUS_OK ? mysql_statement_run(session, second, diag)
+                                   : status;
+    }
     mysql_rows_buffer(session);
     session->round_trips++;
     for (size_t i = 0; i < 2; i++) {
@@ -55,7 +60,7 @@ enum status mysql_statement_run_two(struct db_session *session,
     for (size_t i = 0; i < 2; i++) {
         bool good;
 
-        mysql_connect_watch(session, false);
+        mysql_limits_watch(session, false);
         good = mysql_read_query_result(session->handle) == 0;
         mysql_watch_disarm(session->watch);
         if (!good && status == STATUS_OK)
@@ -72,7 +77,7 @@ static enum status drop_result(struct db_session *session, MYSQL_STMT *stmt,
 {
     int failed;
 
-    mysql_connect_watch(session, false);
+    mysql_limits_watch(session, false);
     failed = mysql_stmt_store_result(stmt);
     if (mysql_watch_disarm(session->watch) || failed != 0)
         return mysql_fault_statement(session, stmt, diag);
@@ -283,7 +288,7 @@ static enum status run_one(struct db_session *session, struct text sql,
         ignored = remove_if_not_exists(&session->text);
     session->round_trips++;
     session->touched = true;
-    mysql_connect_watch(session, false);
+    mysql_limits_watch(session, false);
     failed = mysql_real_query(session->handle, session->text.data,
                               session->text.len);
     result = failed == 0 ? mysql_store_result(session->handle) : NULL;

@@ -36,7 +36,7 @@ enum finding { FOUND_UNKNOWN, FOUND_SESSION, FOUND_OTHER_SERVER, FOUND_HUNG };
 
 static bool send_query(MYSQL *handle, const char *text, int64_t timeout_us)
 {
-    struct pollfd fd = {.fd = mysql_get_socket(handle), .events = POLLIN};
+    struct pollfd fd = {.fd = mysql_client.socket(handle), .events = POLLIN};
 
     return mysql_send_query(handle, text, strlen(text)) == 0 &&
            poll(&fd, 1, (int)(timeout_us / 1000)) > 0 &&

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/result.h"
+#include "driver/db/client_library.h"
 #include "model/saga/saga_steps.h"
 
 #include <stdlib.h>
@@ -260,6 +261,15 @@ static void query_members(struct result *r, const void *value)
     result_words(r, "reads", query->reads, query->nreads);
 }
 
+static void library_members(struct result *r, const void *value)
+{
+    const struct client_library *library = value;
+
+    result_string(r, "databases", library->databases);
+    result_string(r, "name", library->name);
+    result_string(r, "version", library->version);
+}
+
 static void report_members(struct result *r, const void *value)
 {
     const struct application *app = value;
@@ -269,6 +279,7 @@ static void report_members(struct result *r, const void *value)
     const struct schedule_declarations *schedules = script_schedules(
         app->script);
     const struct source_declarations *sources = script_sources(app->script);
+    const struct client_library library = client_library_chosen();
     size_t nexposed;
     const struct text *exposed = script_exposed(app->script, &nexposed);
 
@@ -300,6 +311,8 @@ static void report_members(struct result *r, const void *value)
         script_queries(app->script)->items, script_queries(app->script)->count);
     result_strings(r, "warnings", r->context);
     result_texts(r, "exposed", exposed, nexposed);
+    result_object(r, "client_library",
+                  RESULT_OF(struct client_library, library_members), &library);
 }
 
 void check_report_write(const struct application *app,
