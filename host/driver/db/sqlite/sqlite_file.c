@@ -6,6 +6,7 @@
 #include "base/telemetry/meter.h"
 #include "driver/db/sqlite/sqlite_decimal.h"
 #include "driver/db/sqlite/sqlite_exact.h"
+#include "driver/db/sqlite/sqlite_wal_guard.h"
 
 #include <errno.h>
 #include <sys/stat.h>
@@ -141,6 +142,8 @@ enum status sqlite_file_open(struct db_session *session, bool create,
             diag);
         (void)sqlite3_close(session->handle);
         session->handle = NULL;
+    } else {
+        sqlite_wal_guard_install(session->handle);
     }
     return status;
 }
