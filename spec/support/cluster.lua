@@ -197,6 +197,26 @@ function Postgres:pooler(mode, size)
   return url
 end
 
+--- tls_proxy(): starts a proxy that sends full TLS records in front of the server; returns its URL.
+function Postgres:tls_proxy()
+  local proxy = self.folder:launch("python3", source "scripts/lib/tls_proxy.py", tostring(self.port), "0.01",
+    { timeout = LIMIT })
+  local port = process.wait_until(function() return proxy:out():match "^(%d+)\n" end, START_LIMIT,
+    function() return "the proxy's port\n" .. proxy:err() end)
+  return ("postgresql://moontide@127.0.0.1:%s/postgres?sslmode=require"):format(port)
+end
+
+--- add_locales(names): restarts the server so that lc_messages can have these values. Only a locale's name selects
+--- the language, so each is a link to C.utf8.
+function Postgres:add_locales(names)
+  for _, name in ipairs(names) do
+    run(self.folder, { "ln", "-s", "/usr/lib/locale/C.utf8", self.path .. "/" .. name })
+  end
+  self:stop "INT"
+  self.words = join({ "env", "LOCPATH=" .. self.path }, self.words)
+  self:start()
+end
+
 -- MariaDB
 local Mariadb = setmetatable({}, { __index = Server })
 Mariadb.__index = Mariadb

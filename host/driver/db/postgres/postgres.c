@@ -127,7 +127,7 @@ static void ddl_wait(struct db_session *session, int64_t until)
 
 static int64_t session_id(const struct db_session *session)
 {
-    return session->pooled ? 0 : session->server_pid;
+    return postgres_changes_backend(session) ? 0 : session->server_pid;
 }
 
 static int64_t round_trips(const struct db_session *session)
@@ -199,7 +199,7 @@ static enum status run(struct db_session *session,
     return status;
 }
 
-/* DB_END_LEAVE needs a direct connection. Its pipeline has two parts, which a
+/* DB_END_LEAVE needs a session of its own. Its pipeline has two parts, which a
  * pooler may send to different servers. */
 static bool leaves(const struct db_session *session)
 {
@@ -323,7 +323,7 @@ const struct db_driver db_postgres_driver = {
     .disconnect = disconnect,
     .reconnect = reconnect,
     .socket = socket_of,
-    .busy_timeout = postgres_connect_busy_timeout,
+    .busy_timeout = postgres_settings_busy_timeout,
     .server_id = server_id,
     .unproven = unproven,
     .check_writable = postgres_connect_writable,

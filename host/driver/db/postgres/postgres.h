@@ -3,7 +3,8 @@
  * Only this folder includes it.
  *
  *   postgres.c            transactions, the driver's table
- *   postgres_connect.c    a connection and its settings
+ *   postgres_connect.c    opens a connection and checks its server
+ *   postgres_settings.c   settings, for the session or each transaction
  *   postgres_wait.c       waits for the server, with liveness checks
  *   postgres_probe.c      asks a silent server on a second connection
  *   postgres_error.c      maps SQLSTATEs to statuses
@@ -56,21 +57,37 @@ enum status postgres_connect_writable(struct db_session *session,
 enum status postgres_connect_open(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
 void postgres_connect_close(struct db_session *session);
-enum status postgres_connect_busy_timeout(struct db_session *session,
-                                          int64_t timeout,
-                                          struct diag *diag) MUST_CHECK;
-/** Returns the statement that applies the settings to each transaction, or NULL
- * if the session keeps them. */
-const char *postgres_connect_settings(struct db_session *session);
+
+/** Whether the next transaction may have another backend. With `prepare`, the
+ * user states that a pooler keeps the session. */
+static inline bool postgres_changes_backend(const struct db_session *session)
+{
+    return session->pooled && !session->prepare;
+}
+
+/* --- postgres_settings.c ------------------------------------------------- */
+
+/** Selects the settings for a new connection's server version. */
+void postgres_settings_reset(struct db_session *session);
+/** Applies the settings to a session that keeps them, and only tries them in
+ * any other. Call it once `pooled` is known. */
+enum status postgres_settings_apply(struct db_session *session,
+                                    struct diag *diag) MUST_CHECK;
+/** Tries each optional setting, and omits the refused ones from now on. Returns
+ * whether there was one. */
+bool postgres_settings_drop_refused(struct db_session *session);
+/** Adds the settings that the session lacks to the pipeline. */
+enum status postgres_settings_send(struct db_session *session,
+                                   struct diag *diag) MUST_CHECK;
+enum status postgres_settings_busy_timeout(struct db_session *session,
+                                           int64_t timeout,
+                                           struct diag *diag) MUST_CHECK;
 
 /* --- postgres_probe.c ---------------------------------------------------- */
 
 /* An SQL expression that distinguishes the servers behind one address. */
 #define PG_SERVER_IDENTITY                                                     \
     "extract(epoch FROM pg_catalog.pg_postmaster_start_time())::text"
-
-/* A transaction on another server fails by casting this text to a number. */
-#define PG_OTHER_SERVER_TEXT "moontide: another server"
 
 enum postgres_finding {
     PG_FOUND_WORKING,
@@ -85,11 +102,14 @@ enum postgres_finding postgres_probe(const struct db_session *session,
 /** Calls poll(2) on one descriptor until the monotonic time `until`, and
  * restarts it after signals. */
 int postgres_probe_poll(int fd, short events, int64_t until);
+/** The same for the answer that a busy connection awaits. After a positive
+ * result, call PQconsumeInput. */
+int postgres_probe_await(PGconn *conn, int64_t until);
 
 /* --- postgres_wait.c ----------------------------------------------------- */
 
 /**
- * Waits until the socket is readable or, with `write`, writable. LOST if the
+ * Waits for input or, with `write`, also for a writable socket. LOST if the
  * server neither answers nor works on the request. A statement that runs past
  * the deadline is cancelled.
  */

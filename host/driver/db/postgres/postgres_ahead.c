@@ -73,6 +73,8 @@ void postgres_ahead_announce(struct db_session *session,
 
 enum status postgres_ahead_send(struct db_session *session, struct diag *diag)
 {
+    /* The queries run in an implicit transaction of their own. */
+    bool needs_settings = session->pooled;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < POSTGRES_AHEAD_MAX; i++) {
@@ -80,8 +82,13 @@ enum status postgres_ahead_send(struct db_session *session, struct diag *diag)
 
         if (!ahead->wanted)
             continue;
-        status = postgres_statement_send(session, &ahead->sql, ahead->params,
-                                         ahead->nparams, DB_ANY_ROWS, i, diag);
+        if (needs_settings)
+            status = postgres_settings_send(session, diag);
+        needs_settings = false;
+        if (status == STATUS_OK)
+            status = postgres_statement_send(session, &ahead->sql,
+                                             ahead->params, ahead->nparams,
+                                             DB_ANY_ROWS, i, diag);
         if (status == STATUS_OK)
             session->commands[session->ncommands - 1].sent = PG_SENT_AHEAD;
     }

@@ -1,5 +1,6 @@
 #include "driver/db/postgres/postgres.h"
 
+#include "base/hash.h"
 #include "base/memory.h"
 #include "base/sizes.h"
 
@@ -23,10 +24,13 @@
  * the small table. */
 #define BYTES_PER_RUN 256
 
-/* The server-side name of a slot's statement. */
-static void name_of(int place, char out[24])
+#define NAME_SIZE 32
+
+/* The server-side name of a slot's statement. If a pooler mixes up sessions,
+ * the tag keeps another process's statement from running in its place. */
+static void name_of(int place, uint32_t tag, char out[NAME_SIZE])
 {
-    (void)snprintf(out, 24, "moontide_%d", place);
+    (void)snprintf(out, NAME_SIZE, "moontide_%d_%x", place, (unsigned)tag);
 }
 
 static void forget_text(struct postgres_statement *statement)
@@ -34,7 +38,8 @@ static void forget_text(struct postgres_statement *statement)
     mem_free(statement->text);
     mem_free(statement->sent_text);
     mem_free(statement->types);
-    *statement = (struct postgres_statement){.on_server = statement->on_server};
+    *statement = (struct postgres_statement){
+        .on_server = statement->on_server, .server_tag = statement->server_tag};
 }
 
 void postgres_cache_forget(struct db_session *session, int place)
@@ -69,6 +74,7 @@ void postgres_cache_answered(struct db_session *session, int place,
     if (sent == PG_SENT_DEALLOCATE && good)
         statement->on_server = false;
     if (sent == PG_SENT_PREPARE) {
+        statement->server_tag = statement->tag;
         statement->on_server = good;
         statement->ready = good;
     }
@@ -146,6 +152,10 @@ static void fill(struct postgres_statement *statement, const struct db_sql *sql,
     if (params->count > 0)
         memcpy(statement->types, params->types,
                params->count * sizeof(*params->types));
+    statement->tag = (uint32_t)(sql->hash ^
+                                hash_fnv1a64((struct text){
+                                    (const char *)statement->types,
+                                    params->count * sizeof(*params->types)}));
 }
 
 static enum status send_unnamed(struct db_session *session, const char *text,
@@ -167,11 +177,11 @@ static enum status make_ready(struct db_session *session, int place,
 {
     struct postgres_statement *statement = &session->cache.places[place];
     enum status status = STATUS_OK;
-    char name[24];
+    char name[NAME_SIZE];
     char text[48];
 
-    name_of(place, name);
     if (statement->on_server) {
+        name_of(place, statement->server_tag, name);
         (void)snprintf(text, sizeof(text), "DEALLOCATE %s", name);
         status = postgres_pipe_note(
             session, PG_SENT_DEALLOCATE, place, PG_NO_ITEM,
@@ -179,6 +189,7 @@ static enum status make_ready(struct db_session *session, int place,
                               0),
             diag);
     }
+    name_of(place, statement->tag, name);
     if (status == STATUS_OK)
         status = postgres_pipe_note(
             session, PG_SENT_PREPARE, place, item,
@@ -213,7 +224,7 @@ enum status postgres_cache_send(struct db_session *session,
     enum status status = STATUS_OK;
     int place = find(session, sql, params);
     bool fresh = place < 0;
-    char name[24];
+    char name[NAME_SIZE];
 
     session->origin = sql->origin;
     if (sql->text.len == 0 ||
@@ -248,7 +259,7 @@ enum status postgres_cache_send(struct db_session *session,
     statement->pipe = session->pipe;
     if (status != STATUS_OK)
         return status;
-    name_of(place, name);
+    name_of(place, statement->tag, name);
     return postgres_pipe_note(
         session, PG_SENT_STATEMENT, place, item,
         PQsendQueryPrepared(session->conn, name, (int)params->count,

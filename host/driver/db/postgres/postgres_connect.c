@@ -8,26 +8,14 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/*
- * Session constants.
- *
- * The lock timeout is the caller's busy timeout. A host that stalls in a
- * transaction (stopped, or in an endless handler) loses its locks after half an
- * hour; a batch of slow handlers takes minutes. During a long statement, the
- * server checks every two seconds that the host is still connected, so a killed
- * host's locks are released quickly. A peer that disappears silently is noticed
- * after about a minute.
- */
+/* A peer that disappears silently is noticed after about a minute. */
 #define CONNECT_TIMEOUT  "10" /* seconds */
 #define KEEPALIVE_IDLE   "30"
 #define KEEPALIVE_STEP   "10"
 #define KEEPALIVE_COUNT  "3"
-#define TCP_USER_TIMEOUT "60000"          /* milliseconds */
-#define IDLE_LIMIT       INT64_C(1800000) /* milliseconds */
-#define ALIVE_CHECK      "2000"
+#define TCP_USER_TIMEOUT "60000" /* milliseconds */
 
-#define OLDEST_VERSION              140000 /* idle_session_timeout, string_to_table */
-#define TRANSACTION_TIMEOUT_VERSION 170000
+#define OLDEST_VERSION 140000 /* idle_session_timeout, string_to_table */
 
 bool postgres_connect_accepts(const char *url)
 {
@@ -212,89 +200,7 @@ enum status postgres_connect_check(const char *url, struct diag *diag)
     return STATUS_CONFIG;
 }
 
-/* --- settings ------------------------------------------------------------ */
-
-static void append_settings(const struct db_session *session, bool local,
-                            struct buffer *out)
-{
-    static const char *const settings[][2] = {
-        {"TimeZone", "UTC"},
-        {"DateStyle", "ISO, MDY"},
-        {"IntervalStyle", "iso_8601"},
-        {"extra_float_digits", "1"},
-        {"bytea_output", "hex"},
-        {"standard_conforming_strings", "on"},
-        {"statement_timeout", "0"},
-        {"idle_session_timeout", "0"},
-        {"client_connection_check_interval", ALIVE_CHECK},
-        /* The host's statements join with unnest, which both generic and custom
-         * plans handle well. */
-        {"plan_cache_mode", "auto"},
-    };
-
-    int64_t silence = session->silence > 0 ? session->silence / 1000
-                                           : IDLE_LIMIT;
-
-    buffer_printf(out,
-                  "SELECT set_config('lock_timeout', '%lld', %s),"
-                  " set_config('idle_in_transaction_session_timeout',"
-                  " '%lld', %s)",
-                  (long long)(session->busy_timeout / 1000),
-                  local ? "true" : "false", (long long)silence,
-                  local ? "true" : "false");
-    for (size_t i = 0; i < sizeof(settings) / sizeof(settings[0]); i++)
-        buffer_printf(out, ", set_config('%s', '%s', %s)", settings[i][0],
-                      settings[i][1], local ? "true" : "false");
-    if (PQserverVersion(session->conn) >= TRANSACTION_TIMEOUT_VERSION)
-        buffer_printf(out, ", set_config('transaction_timeout', '0', %s)",
-                      local ? "true" : "false");
-    if (session->read_only)
-        buffer_printf(out, ", set_config('%s', 'on', %s)",
-                      local ? "transaction_read_only"
-                            : "default_transaction_read_only",
-                      local ? "true" : "false");
-}
-
-/* With a pooler, the next transaction may use another session, and session
- * settings would leak to other clients. */
-const char *postgres_connect_settings(struct db_session *session)
-{
-    if (session->prepare)
-        return session->timeout_unset ? session->settings.data : NULL;
-    if (session->settings.len == 0)
-        append_settings(session, true, &session->settings);
-    return session->settings.data;
-}
-
-static enum status set_up(struct db_session *session, struct diag *diag)
-{
-    struct buffer text = BUFFER_EMPTY;
-    enum status status;
-
-    append_settings(session, false, &text);
-    status = postgres_pipe_start(session, diag);
-    if (status == STATUS_OK)
-        status = postgres_pipe_text(session, PG_SENT_SETTING, text.data, diag);
-    if (status == STATUS_OK)
-        status = postgres_pipe_finish(session, NULL, NULL, diag);
-    buffer_free(&text);
-    return status;
-}
-
-enum status postgres_connect_busy_timeout(struct db_session *session,
-                                          int64_t timeout, struct diag *diag)
-{
-    (void)diag;
-    if (timeout == session->busy_timeout)
-        return STATUS_OK;
-    session->busy_timeout = timeout;
-    buffer_clear(&session->settings);
-    session->timeout_unset = session->prepare;
-    if (session->prepare)
-        buffer_printf(&session->settings, "SET lock_timeout = %lld",
-                      (long long)(timeout / 1000));
-    return STATUS_OK;
-}
+/* --- the server ---------------------------------------------------------- */
 
 #define IS_READ_ONLY "current_setting('default_transaction_read_only')::boolean"
 
@@ -334,24 +240,17 @@ static enum status judge_server(const struct db_session *session,
     return STATUS_OK;
 }
 
-static enum status check_server(struct db_session *session, struct diag *diag)
+/* A pooler makes up the process id of its greeting, because cancel requests go
+ * to the pooler. A plain proxy passes the server's own. */
+static enum status learn_server(struct db_session *session, struct diag *diag)
 {
-    int version = PQserverVersion(session->conn);
     PGresult *about;
-    enum status status;
+    enum status status = postgres_statement_ask(session, ABOUT_SERVER, NULL, 0,
+                                                &about, diag);
 
-    if (version != 0 && version < OLDEST_VERSION)
-        return diag_set(diag, STATUS_PERMANENT,
-                        "the server is PostgreSQL %.64s; PostgreSQL 14 or "
-                        "later is required",
-                        PQparameterStatus(session->conn, "server_version"));
-    buffer_clear(&session->settings); /* settings depend on the version */
-    status = postgres_statement_ask(session, ABOUT_SERVER, NULL, 0, &about,
-                                    diag);
     if (status == STATUS_OK && PQntuples(about) == 1) {
         session->server_pid = (int)strtol(PQgetvalue(about, 0, 3), NULL, 10);
-        session->pooled = !session->prepare &&
-                          session->server_pid != PQbackendPID(session->conn);
+        session->pooled = session->server_pid != PQbackendPID(session->conn);
         (void)snprintf(session->server_identity,
                        sizeof(session->server_identity), "%s",
                        PQgetvalue(about, 0, 4));
@@ -359,6 +258,25 @@ static enum status check_server(struct db_session *session, struct diag *diag)
                                   : judge_server(session, about, diag);
     }
     PQclear(about);
+    return status == STATUS_OK ? postgres_settings_apply(session, diag)
+                               : status;
+}
+
+static enum status set_up(struct db_session *session, struct diag *diag)
+{
+    int version = PQserverVersion(session->conn);
+    enum status status;
+
+    if (version != 0 && version < OLDEST_VERSION)
+        return diag_set(diag, STATUS_PERMANENT,
+                        "the server is PostgreSQL %.64s; PostgreSQL 14 or "
+                        "later is required",
+                        PQparameterStatus(session->conn, "server_version"));
+    session->pooled = false;
+    postgres_settings_reset(session);
+    status = learn_server(session, diag);
+    if (status == STATUS_PERMANENT && postgres_settings_drop_refused(session))
+        status = learn_server(session, diag);
     return status;
 }
 
@@ -382,9 +300,7 @@ enum status postgres_connect_open(struct db_session *session, struct diag *diag)
         postgres_connect_close(session);
         return status;
     }
-    status = check_server(session, diag);
-    if (status == STATUS_OK && session->prepare)
-        status = set_up(session, diag);
+    status = set_up(session, diag);
     if (status == STATUS_OK)
         return STATUS_OK;
     postgres_connect_close(session);

@@ -55,27 +55,67 @@ static enum status status_of(const char *sqlstate)
     return STATUS_PERMANENT;
 }
 
+/* Messages are translated, but the names of the server's functions are not. */
+static bool is_from(const PGresult *result, const char *function)
+{
+    return strcmp(field(result, PG_DIAG_SOURCE_FUNCTION), function) == 0;
+}
+
 /* Whether the server has run out of transaction ids, multixact ids or
  * notification queue space. These errors share SQLSTATE 54000 with values that
  * are too large. */
 static bool is_exhausted(const PGresult *result)
 {
-    const char *function = field(result, PG_DIAG_SOURCE_FUNCTION);
-
-    return strcmp(function, "GetNewTransactionId") == 0 ||
-           strcmp(function, "GetNewMultiXactId") == 0 ||
-           strcmp(function, "PreCommit_Notify") == 0;
+    return is_from(result, "GetNewTransactionId") ||
+           is_from(result, "GetNewMultiXactId") ||
+           is_from(result, "PreCommit_Notify");
 }
 
 /* Whether a privilege is missing. A row security policy or a trigger can raise
  * the same SQLSTATE because of a row's values. */
 static bool is_denied(const PGresult *result)
 {
-    const char *function = field(result, PG_DIAG_SOURCE_FUNCTION);
-
     return postgres_error_is(result, "42501") &&
-           strcmp(function, "ExecWithCheckOptions") != 0 &&
-           strcmp(function, "exec_stmt_raise") != 0;
+           !is_from(result, "ExecWithCheckOptions") &&
+           !is_from(result, "exec_stmt_raise");
+}
+
+/* Whether the server rejected a statement's parameters as a protocol violation,
+ * which leaves the connection intact. A pooler uses the same SQLSTATE for a
+ * lost server, but names no function. */
+static bool has_bad_parameters(const PGresult *result)
+{
+    return postgres_error_is(result, "08P01") && !is_from(result, "") &&
+           strcmp(field(result, PG_DIAG_SEVERITY_NONLOCALIZED), "ERROR") == 0;
+}
+
+static bool is_miscounted(const PGresult *result)
+{
+    return has_bad_parameters(result) && is_from(result, "exec_bind_message");
+}
+
+/* Takes the table's name from 'relation "name" does not exist'. No other field
+ * has it, and some translations use guillemets, with or without spaces. */
+static void name_missing(const PGresult *result, struct diag *diag)
+{
+    static const char *const quotes[] = {"\u00ab ", " \u00bb", "\u00ab",
+                                         "\u00bb"};
+    const char *at = field(result, PG_DIAG_MESSAGE_PRIMARY);
+    struct buffer plain = BUFFER_EMPTY;
+
+    while (*at != '\0') {
+        size_t len = 0;
+
+        for (size_t i = 0; len == 0 && i < sizeof(quotes) / sizeof(*quotes);
+             i++)
+            if (strncmp(at, quotes[i], strlen(quotes[i])) == 0)
+                len = strlen(quotes[i]);
+        buffer_append_char(&plain, len > 0 ? '"' : *at);
+        at += len > 0 ? len : 1;
+    }
+    if (plain.len > 0)
+        diag_name_quoted(diag, plain.data, '"');
+    buffer_free(&plain);
 }
 
 static enum status read_only(const struct db_session *session,
@@ -145,8 +185,8 @@ static enum status report(const PGresult *result, enum status status,
 }
 
 /* Suggests the missing GRANT for a read-only session, which can only lack read
- * access. The server's English message names the object but not the
- * privilege. */
+ * access. Only the message names the object, so a translated one gets general
+ * advice. */
 static void add_grant(const struct db_session *session, const PGresult *result,
                       struct diag *diag)
 {
@@ -163,10 +203,18 @@ static void add_grant(const struct db_session *session, const PGresult *result,
     for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
         size_t len = strlen(kinds[i].denied);
 
-        if (strncmp(message, kinds[i].denied, len) == 0)
+        if (strncmp(message, kinds[i].denied, len) == 0) {
             (void)diag_append(diag, "; GRANT %s %s TO %s", kinds[i].grant,
                               message + len, PQuser(session->conn));
+            return;
+        }
     }
+    if (is_from(result, "aclcheck_error"))
+        (void)diag_append(
+            diag,
+            "; GRANT the role %s access to it: SELECT on a table "
+            "or sequence, USAGE on a schema, or EXECUTE on a function",
+            PQuser(session->conn));
 }
 
 /* libpq's own messages end with a line break. */
@@ -214,6 +262,8 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
         status = STATUS_UNIQUE;
     if (is_exhausted(result))
         status = STATUS_UNAVAILABLE;
+    if (has_bad_parameters(result))
+        status = STATUS_PERMANENT;
     if (PQstatus(session->conn) == CONNECTION_BAD)
         status = STATUS_LOST;
     if (strcmp(sqlstate, "25006") == 0)
@@ -222,17 +272,12 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
         return diag_set(diag, STATUS_FAILED,
                         "the statement ran past its time limit and was "
                         "interrupted");
-    if (session->origin == DB_HOST && strcmp(sqlstate, "22P02") == 0 &&
-        strstr(field(result, PG_DIAG_MESSAGE_PRIMARY),
-               "\"" PG_OTHER_SERVER_TEXT "\"") != NULL)
-        return lost("the server behind the pooler was restarted or replaced",
-                    diag);
     if (wrong_count(result, diag))
         return STATUS_CONFLICT;
     /* A table was altered after the statement was prepared. The retry prepares
      * it again. */
     if (strcmp(sqlstate, "0A000") == 0 &&
-        strstr(field(result, PG_DIAG_MESSAGE_PRIMARY), "cached plan") != NULL)
+        is_from(result, "RevalidateCachedQuery"))
         status = STATUS_CONFLICT;
     if (strcmp(sqlstate, "26000") == 0 || strcmp(sqlstate, "42P05") == 0) {
         (void)report(result, STATUS_PERMANENT, diag);
@@ -256,6 +301,8 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
     }
     if (session->read_only && strcmp(sqlstate, "42501") == 0)
         add_grant(session, result, diag);
+    if (status == STATUS_PERMANENT && is_miscounted(result))
+        (void)diag_append(diag, "; write ? for each parameter, not $1 or $2");
     /* Malformed means a syntax error, or an unknown table, column or conflict
      * target. In a script, an unknown function may depend on a value's type. */
     if (status == STATUS_PERMANENT && diag != NULL)
@@ -263,12 +310,11 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
                           postgres_error_is(result, "42P01") ||
                           postgres_error_is(result, "42703") ||
                           postgres_error_is(result, "42P10") ||
+                          is_miscounted(result) ||
                           (postgres_error_is(result, "42883") &&
                            session->origin == DB_HOST);
-    /* Takes the table name from 'relation "name" does not exist', in any
-     * language. */
     if (status == STATUS_PERMANENT && postgres_error_is(result, "42P01"))
-        diag_name_quoted(diag, field(result, PG_DIAG_MESSAGE_PRIMARY), '"');
+        name_missing(result, diag);
     return status;
 }
 
@@ -287,7 +333,8 @@ enum status postgres_error_lost(struct db_session *session, struct diag *diag)
 }
 
 /* libpq's error for connecting to a replica gives no advice, so this function
- * adds some. */
+ * adds some. The text is libpq's own, which the host's C locale keeps in
+ * English. */
 enum status postgres_error_connect(struct db_session *session,
                                    struct diag *diag)
 {

@@ -7,6 +7,7 @@
 #include "driver/db/url.h"
 
 #include <poll.h>
+#include <stdio.h>
 
 /* Connection timeout per host. libpq applies connect_timeout only to blocking
  * connections. */
@@ -17,6 +18,7 @@
 
 enum step {
     STEP_CONNECT,
+    STEP_SET,    /* keep the idle session from timing out */
     STEP_ASK,    /* query the channel's name */
     STEP_LISTEN, /* send LISTEN */
     STEP_HEAR,
@@ -60,25 +62,17 @@ static enum status lost(const struct postgres_ear *ear, struct diag *diag)
     return status;
 }
 
-/* The session is idle between notifications, so it must not time out. The
- * channel query follows in the same message. */
-#define STAY_IDLE "SET idle_session_timeout = 0; "
-
 static enum status open_ear(const char *url, struct text channel,
                             struct listener **listener, struct diag *diag)
 {
     enum status status = postgres_connect_check(url, diag);
-    struct buffer question = BUFFER_EMPTY;
     struct postgres_ear *ear;
 
     if (status != STATUS_OK)
         return status;
     ear = mem_alloc(sizeof(*ear));
     ear->base.kind = &postgres_listener;
-    buffer_append_string(&question, STAY_IDLE);
-    buffer_append_text(&question, channel);
-    ear->question = mem_copy_text(question.data, question.len);
-    buffer_free(&question);
+    ear->question = mem_copy_text(channel.data, channel.len);
     ear->url = mem_copy_text(url, strlen(url));
     ear->conn = postgres_connect_start(url, NULL);
     ear->due_at = clock_monotonic() + HOST_TIMEOUT_US;
@@ -178,6 +172,20 @@ static void try_next_host(struct postgres_ear *ear)
     PQconninfoFree(options);
 }
 
+/* The session is idle between notifications, so it must not time out. Behind a
+ * pooler, whose process id is made up, the setting ends with its transaction.
+ */
+static enum status stay_idle(struct postgres_ear *ear, struct diag *diag)
+{
+    char text[96];
+
+    (void)snprintf(text, sizeof(text),
+                   "SELECT set_config('idle_session_timeout', '0',"
+                   " pg_backend_pid() <> %d)",
+                   PQbackendPID(ear->conn));
+    return send_text(ear, STEP_SET, text, diag);
+}
+
 static enum status go_on_connecting(struct postgres_ear *ear, struct diag *diag)
 {
     /* PQconnectPoll assumes that the socket is ready for the requested
@@ -191,7 +199,7 @@ static enum status go_on_connecting(struct postgres_ear *ear, struct diag *diag)
         if (PQsetnonblocking(ear->conn, 1) != 0)
             return lost(ear, diag);
         ear->was_read_only = is_read_only(ear);
-        return send_text(ear, STEP_ASK, ear->question, diag);
+        return stay_idle(ear, diag);
     }
     if (clock_monotonic() >= ear->due_at)
         try_next_host(ear);
@@ -243,7 +251,7 @@ static enum status ask_to_listen(struct postgres_ear *ear, struct diag *diag)
     return status;
 }
 
-/* Reads the answers to the channel query and to LISTEN, without blocking. */
+/* Reads the answers to the setup steps, without blocking. */
 static enum status take_answers(struct postgres_ear *ear, bool *heard,
                                 struct diag *diag)
 {
@@ -251,7 +259,10 @@ static enum status take_answers(struct postgres_ear *ear, bool *heard,
         PGresult *result = PQgetResult(ear->conn);
         enum status status = STATUS_OK;
 
-        if (result != NULL) {
+        if (ear->step == STEP_SET) { /* the server may refuse the setting */
+            if (result == NULL)
+                status = send_text(ear, STEP_ASK, ear->question, diag);
+        } else if (result != NULL) {
             status = take_channel(ear, result, diag);
         } else if (ear->step == STEP_ASK) {
             status = ask_to_listen(ear, diag);

@@ -89,31 +89,20 @@ static enum status send_begin(struct db_session *session, struct diag *diag)
         diag);
 }
 
-/* A pipeline outside a transaction is an implicit transaction, so it also needs
- * the settings if the session cannot keep them. */
-static enum status send_settings(struct db_session *session, struct diag *diag)
-{
-    const char *settings = postgres_connect_settings(session);
-
-    if (settings == NULL)
-        return STATUS_OK;
-    return postgres_pipe_text(session, PG_SENT_SESSION, settings, diag);
-}
-
 /* A pooler keeps the connection open during a failover. The caller must not
  * write to the new primary what it has derived from the prior one. */
 static enum status send_server_check(struct db_session *session,
                                      struct diag *diag)
 {
     const char *identity = session->server_identity;
-    int sent_ok = PQsendQueryParams(session->conn,
-                                    "SELECT CAST(CASE WHEN " PG_SERVER_IDENTITY
-                                    " <> $1 THEN '" PG_OTHER_SERVER_TEXT
-                                    "' END AS integer)",
-                                    1, NULL, &identity, NULL, NULL, 0);
+    int sent_ok = PQsendQueryParams(
+        session->conn,
+        "SELECT CAST(CASE WHEN " PG_SERVER_IDENTITY
+        " <> $1 THEN 'moontide: another server' END AS integer)",
+        1, NULL, &identity, NULL, NULL, 0);
 
-    return postgres_pipe_note(session, PG_SENT_SETTING, -1, PG_NO_ITEM, sent_ok,
-                              diag);
+    return postgres_pipe_note(session, PG_SENT_SERVER_CHECK, -1, PG_NO_ITEM,
+                              sent_ok, diag);
 }
 
 enum status postgres_pipe_step(struct db_session *session,
@@ -157,10 +146,11 @@ static enum status send_first(struct db_session *session, bool idle,
 
     if (session->begin_pending)
         status = send_begin(session, diag);
+    /* A pipeline outside a transaction is an implicit transaction. */
     if (status == STATUS_OK && (session->begin_pending || idle))
-        status = send_settings(session, diag);
+        status = postgres_settings_send(session, diag);
     if (status == STATUS_OK && session->begin_pending && session->writes &&
-        session->pooled)
+        postgres_changes_backend(session))
         status = send_server_check(session, diag);
     if (status == STATUS_OK && session->begin_pending &&
         session->first_wait != NULL)
@@ -227,6 +217,11 @@ enum status postgres_pipe_judge(struct db_session *session,
 {
     if (PQresultStatus(result) == PGRES_EMPTY_QUERY)
         return diag_set(diag, STATUS_PERMANENT, "the statement is empty");
+    if (command->sent == PG_SENT_SERVER_CHECK &&
+        postgres_error_is(result, "22P02"))
+        return diag_set(diag, STATUS_LOST,
+                        "the connection to the database is lost: the server "
+                        "behind the pooler was restarted or replaced");
     if (!is_good(result)) {
         session->origin = command->origin;
         if (postgres_error_is(result, "0A000") ||

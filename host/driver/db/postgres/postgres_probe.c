@@ -7,6 +7,8 @@
 #include <poll.h>
 #include <stdio.h>
 
+#define RECHECK_US (CLOCK_SECOND / 20)
+
 int postgres_probe_poll(int fd, short events, int64_t until)
 {
     struct pollfd polled = {.fd = fd, .events = events};
@@ -19,6 +21,29 @@ int postgres_probe_poll(int fd, short events, int64_t until)
             left = INT32_MAX;
         ready = poll(&polled, 1, left > 0 ? (int)left : 0);
     } while (ready < 0 && errno == EINTR);
+    return ready;
+}
+
+/*
+ * libpq may read only a part of a TLS record or GSSAPI packet. The rest is
+ * already decrypted, so the socket does not signal it, and libpq has no
+ * function that does. One more read gets it. That read can itself begin a
+ * record that has just arrived, so it is repeated at intervals.
+ */
+int postgres_probe_await(PGconn *conn, int64_t until)
+{
+    int ready;
+
+    if (!PQsslInUse(conn) && !PQgssEncInUse(conn))
+        return postgres_probe_poll(PQsocket(conn), POLLIN, until);
+    ready = postgres_probe_poll(PQsocket(conn), POLLIN, 0);
+    for (int64_t next = 0; ready == 0 && next < until;) {
+        if (PQconsumeInput(conn) == 0 || !PQisBusy(conn))
+            return 1;
+        next = clock_monotonic() + RECHECK_US;
+        ready = postgres_probe_poll(PQsocket(conn), POLLIN,
+                                    next < until ? next : until);
+    }
     return ready;
 }
 
@@ -43,8 +68,7 @@ static PGresult *ask(PGconn *conn, const char *query, int64_t until)
     if (PQsendQuery(conn, query) == 0)
         return NULL;
     while (PQisBusy(conn))
-        if (postgres_probe_poll(PQsocket(conn), POLLIN, until) <= 0 ||
-            PQconsumeInput(conn) == 0)
+        if (postgres_probe_await(conn, until) <= 0 || PQconsumeInput(conn) == 0)
             return NULL;
     return PQgetResult(conn);
 }
@@ -70,7 +94,8 @@ static enum postgres_finding inspect(const struct db_session *session,
     else if (session->server_identity[0] != '\0' &&
              strcmp(PQgetvalue(result, 0, 0), session->server_identity) != 0)
         finding = PG_FOUND_GONE;
-    else if (session->pooled || PQgetvalue(result, 0, 1)[0] == 'f')
+    else if (postgres_changes_backend(session) ||
+             PQgetvalue(result, 0, 1)[0] == 'f')
         finding = PG_FOUND_WORKING;
     else if (PQgetvalue(result, 0, 1)[0] == 't')
         finding = PG_FOUND_REPLICATING;

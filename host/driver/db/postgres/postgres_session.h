@@ -51,7 +51,7 @@ enum postgres_oid {
     PG_JSONB = 3802,
 };
 
-/** A cached statement. Its name on the server is derived from its slot. */
+/** A cached statement. Its name on the server consists of its slot and tag. */
 struct postgres_statement {
     char *text; /* the caller's text; NULL: the slot is free */
     size_t len;
@@ -60,7 +60,9 @@ struct postgres_statement {
     char *sent_text; /* with $n instead of ?n */
     unsigned *types; /* parameter types, as prepared */
     size_t nparams;
-    bool on_server; /* the server has a statement with this slot's name */
+    uint32_t tag; /* hash of the text and the types */
+    uint32_t server_tag;
+    bool on_server; /* the server has a statement with `server_tag` */
     bool ready;     /* the server's statement has this text */
     /** The last pipeline that used the statement. The statement is not evicted
      * until that pipeline ends. */
@@ -79,7 +81,8 @@ struct postgres_cache {
 enum postgres_sent {
     PG_SENT_BEGIN,
     PG_SENT_SETTING, /* the driver's savepoints and settings */
-    PG_SENT_SESSION, /* postgres_connect_settings */
+    PG_SENT_SESSION, /* postgres_settings_send */
+    PG_SENT_SERVER_CHECK,
     PG_SENT_DEALLOCATE,
     PG_SENT_PREPARE,
     PG_SENT_STATEMENT,
@@ -144,8 +147,8 @@ struct postgres_ahead {
 struct db_session {
     PGconn *conn; /* NULL: closed */
     char *url;
-    int server_pid; /* behind a pooler, PQbackendPID is made up */
-    bool pooled;    /* the next transaction may have another backend */
+    int server_pid;           /* behind a pooler, PQbackendPID is made up */
+    bool pooled;              /* other clients may use the server's session */
     char server_identity[48]; /* PG_SERVER_IDENTITY */
     int64_t probe_timeout;
     bool read_only;
@@ -156,7 +159,7 @@ struct db_session {
      * commits. */
     bool timeout_unset;
     int64_t ddl_until; /* see db_driver.ddl_wait */
-    /* Idle limit in a transaction, in microseconds; 0: IDLE_LIMIT. */
+    /* Idle limit in a transaction, in microseconds; 0: the default. */
     int64_t silence;
     const struct catalog_name *host_tables; /* scripts may not write them */
 
@@ -195,6 +198,7 @@ struct db_session {
     struct postgres_columns *columns;
     struct postgres_ahead ahead[POSTGRES_AHEAD_MAX];
     uint64_t ahead_clock;
+    unsigned omitted_settings; /* bits; the server lacks or refuses them */
     struct buffer settings; /* sent in each transaction when using a pooler */
     struct buffer text;     /* scratch space for building statements */
     struct postgres_params params;

@@ -2,8 +2,6 @@
 
 #include "base/clock.h"
 
-#include <poll.h>
-
 /* A cancel request needs a new connection, which costs more than reading this
  * many rows, or than waiting this long for them. */
 #define DRAIN_ROWS 1000
@@ -143,7 +141,7 @@ static bool arrives_by(struct db_session *session, int64_t until)
 {
     while (PQisBusy(session->conn))
         if (clock_monotonic() >= until ||
-            postgres_probe_poll(PQsocket(session->conn), POLLIN, until) <= 0 ||
+            postgres_probe_await(session->conn, until) <= 0 ||
             PQconsumeInput(session->conn) == 0)
             return false;
     return true;

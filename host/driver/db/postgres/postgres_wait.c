@@ -61,6 +61,14 @@ void postgres_wait_cancel(struct db_session *session)
 
 /* --- waiting -------------------------------------------------------------- */
 
+static int poll_server(const struct db_session *session, short events,
+                       int64_t until)
+{
+    return events == POLLIN
+               ? postgres_probe_await(session->conn, until)
+               : postgres_probe_poll(PQsocket(session->conn), events, until);
+}
+
 static enum status not_working(struct diag *diag)
 {
     return diag_set(
@@ -73,7 +81,7 @@ static enum status not_working(struct diag *diag)
 static enum status lost_if_silent(const struct db_session *session,
                                   short events, struct diag *diag)
 {
-    return postgres_probe_poll(PQsocket(session->conn), events, 0) > 0
+    return poll_server(session, events, clock_monotonic()) > 0
                ? STATUS_OK
                : not_working(diag);
 }
@@ -130,22 +138,22 @@ static bool is_watched(const struct db_session *session)
            !session->cancelled;
 }
 
-/* Like postgres_probe_poll, but cancels an abandoned statement meanwhile. The
+/* Like poll_server, but cancels an abandoned statement meanwhile. The
  * server ignores a cancel request before the statement begins, so a silent
  * interval comes first. */
 static int poll_watching(struct db_session *session, short events,
                          int64_t until)
 {
     while (is_watched(session) && clock_monotonic() + DRIVER_WATCH_US < until) {
-        int ready = postgres_probe_poll(PQsocket(session->conn), events,
-                                        clock_monotonic() + DRIVER_WATCH_US);
+        int ready = poll_server(session, events,
+                                clock_monotonic() + DRIVER_WATCH_US);
 
         if (ready != 0)
             return ready;
         if (*session->abandoned)
             postgres_wait_cancel(session);
     }
-    return postgres_probe_poll(PQsocket(session->conn), events, until);
+    return poll_server(session, events, until);
 }
 
 enum status postgres_wait(struct db_session *session, bool write,
