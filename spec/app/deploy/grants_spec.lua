@@ -49,7 +49,7 @@ local function documented(postgres)
     for name in tables:gmatch "%f[%w_]%u[%u_]+%f[^%w_]" do
       for right in rights:gmatch "%u%u%u+" do
         local sequence = postgres and name:find "_POSITIONS?$" ~= nil
-        if (right == "USAGE") == sequence then set[name:lower() .. " " .. right] = true end
+        if right ~= "SELECT" and (right == "USAGE") == sequence then set[name:lower() .. " " .. right] = true end
       end
     end
   end

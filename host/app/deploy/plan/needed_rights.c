@@ -347,12 +347,35 @@ static unsigned rename_features(struct application *app,
     return 0;
 }
 
-static bool admits_older(struct application *app)
+/* The schema version shows whether any application has begun to close streams.
+ * Sets *closes then, and returns FIRST_CLOSING if these scripts will begin. */
+static unsigned closing_features(struct application *app, unsigned features,
+                                 bool *closes)
 {
     bool admits;
 
-    return app->catalog != NULL &&
-           closing_admits_older(app, &admits, NULL) == STATUS_OK && admits;
+    *closes = (features & CLOSING) != 0;
+    if (app->catalog == NULL ||
+        closing_admits_older(app, &admits, NULL) != STATUS_OK)
+        return 0;
+    if (admits)
+        return when(*closes, FIRST_CLOSING);
+    *closes = true;
+    return 0;
+}
+
+/* An operator can archive or erase at any time, and every host then reads these
+ * tables. The privileges must therefore be granted beforehand. A host works
+ * without the erased events, so only a plan for a named user lists them. */
+static table_bits later_reads(bool closes, const char *user)
+{
+    const table_bits archives = TABLE_BIT(TABLE_CLOSED_STREAMS) |
+                                TABLE_BIT(TABLE_ARCHIVES) |
+                                TABLE_BIT(TABLE_ARCHIVED_TYPES) |
+                                TABLE_BIT(TABLE_ARCHIVED_EVENTS);
+
+    return (closes ? archives : 0) |
+           (user != NULL ? TABLE_BIT(TABLE_ERASED_EVENTS) : 0);
 }
 
 enum status needed_rights_survey(struct application *app,
@@ -362,14 +385,15 @@ enum status needed_rights_survey(struct application *app,
     const struct names *names = &app->settings->names;
     unsigned features = features_of(app, script);
     struct wants w = {.app = app, .columns = COLUMNS_EMPTY};
+    bool closes = false;
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
         status = columns_read(app->db, &w.columns, diag);
     if (status == STATUS_OK)
         features |= rename_features(app, script);
-    if (status == STATUS_OK && (features & CLOSING) != 0 && admits_older(app))
-        features |= FIRST_CLOSING;
+    if (status == STATUS_OK)
+        features |= closing_features(app, features, &closes);
     db_rollback(app->db);
     *found = (struct needed_rights){.tables = required_tables(features)};
     want(&w, "", RIGHT_SCHEMA, true);
@@ -377,11 +401,15 @@ enum status needed_rights_survey(struct application *app,
         enum table_id like;
         const char *name = names_table(names, i, &like);
         const unsigned rights = rights_of(like, features, true);
+        const unsigned optional = rights_of(like, features, false) |
+                                  when((later_reads(closes, user) &
+                                        TABLE_BIT(like)) != 0,
+                                       S);
 
         if (name == NULL)
             continue;
         want(&w, name, rights, true);
-        want(&w, name, rights_of(like, features, false) & ~rights, false);
+        want(&w, name, optional & ~rights, false);
         if (!columns_has(&w.columns, name, NULL))
             found->absent |= found->tables & TABLE_BIT(like);
     }
