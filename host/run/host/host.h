@@ -52,9 +52,9 @@ struct host_options {
      * (run/host/reload.h). Its status is handled like a round's. */
     enum status (*between)(void *arg, struct host *host, struct diag *diag);
     void *between_arg;
-    /** Called by host_run with the cause when a database outage begins, and
-     * with NULL when it ends, so that the supervisor can log it once for all
-     * workers. With NULL, the host logs it. */
+    /** Called by host_run with the cause when a database outage begins or a
+     * reconnection fails, and with NULL when it ends, so that the supervisor
+     * can log it once for all workers. With NULL, the host logs it. */
     void (*error)(void *arg, const struct diag *why);
     void *error_arg;
 };

@@ -120,6 +120,10 @@ void host_log_error(struct host *host, const struct diag *why)
     const struct host_options *options = &host->options;
     const struct log *log = &host->app->log;
 
+    /* A refused reconnection has another reason than the loss before it. */
+    if (host->error_logged && why != NULL && options->error != NULL &&
+        (why->status == STATUS_UNAVAILABLE || why->status == STATUS_LOST))
+        options->error(options->error_arg, why);
     if (host->error_logged == (why != NULL))
         return;
     host->error_logged = why != NULL;

@@ -2,6 +2,11 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <string.h>
+
+/* A reason can change with each try, for example by naming a port. The pause
+ * between such lines therefore doubles up to this. */
+#define QUIET_MAX_US INT64_C(600000000)
 
 static struct outage_kind *kind_of(struct outage *outage, enum status status)
 {
@@ -26,8 +31,38 @@ void outage_begin(struct outage *outage, enum status status, struct text why,
         kind->since = now;
         text_clean(why, kind->why, sizeof(kind->why));
     }
+    if (outage->met++ == 0) {
+        outage->quiet_since = now;
+        outage->quiet_us = OUTAGE_LASTING_US;
+    }
     outage->now++;
-    outage->met++;
+}
+
+/* Whether the log already gives this reason as the current one. */
+static bool is_logged(const struct outage *outage, const char *why)
+{
+    if (outage->later[0] != '\0')
+        return strcmp(outage->later, why) == 0;
+    for (int i = 0; i < OUTAGE_KINDS; i++)
+        if (strcmp(outage->kinds[i].why, why) == 0)
+            return true;
+    return false;
+}
+
+void outage_continue(struct outage *outage, struct text why, int64_t now)
+{
+    char clean[DIAG_MESSAGE_SIZE];
+
+    text_clean(why, clean, sizeof(clean));
+    if (now - outage->quiet_since < outage->quiet_us ||
+        is_logged(outage, clean))
+        return;
+    memcpy(outage->later, clean, sizeof(clean));
+    outage->later_due = true;
+    outage->quiet_since = now;
+    outage->quiet_us = outage->quiet_us < QUIET_MAX_US / 2
+                           ? 2 * outage->quiet_us
+                           : QUIET_MAX_US;
 }
 
 bool outage_end(struct outage *outage)
@@ -61,7 +96,12 @@ bool outage_line(struct outage *outage, int workers, int64_t now,
                 affected(kind->workers, workers), workers, kind->why);
         return true;
     }
-    return false;
+    if (!outage->later_due)
+        return false;
+    outage->later_due = false;
+    (void)snprintf(line, OUTAGE_LINE_SIZE, "the outage continues: %s",
+                   outage->later);
+    return true;
 }
 
 const char *outage_lasting(const struct outage *outage, int64_t now)

@@ -1,7 +1,7 @@
 /*
  * Outage -- merges the database errors of a host's workers, which usually fail
  * together, into one log line per kind of error with the number of affected
- * workers.
+ * workers. A lasting outage gets a further line when its reason changes.
  *
  * The supervisor passes in the workers' reports and writes the lines; this
  * module decides their text and timing. Times come from clock_monotonic.
@@ -37,11 +37,17 @@ struct outage {
     struct outage_kind kinds[OUTAGE_KINDS];
     int now; /* workers that are affected now */
     int met; /* workers affected since the outage began */
+    /* The last line of a later reason. The next one waits for `quiet_us`. */
+    char later[DIAG_MESSAGE_SIZE];
+    bool later_due;
+    int64_t quiet_since, quiet_us;
 };
 
 /** Records that a healthy worker has met a database error and is retrying. */
 void outage_begin(struct outage *outage, enum status status, struct text why,
                   int64_t now);
+/** Records the reason why an affected worker has failed again. */
+void outage_continue(struct outage *outage, struct text why, int64_t now);
 /**
  * Records that an affected worker has recovered or exited. Returns true if it
  * was the last one. The caller then logs the remaining lines with outage_line,

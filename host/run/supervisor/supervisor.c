@@ -307,6 +307,8 @@ void supervisor_worker_error(struct supervisor *supervisor,
 {
     char line[OUTAGE_LINE_SIZE];
 
+    if (worker->in_outage && error != NULL)
+        outage_continue(&supervisor->outage, error->text, clock_monotonic());
     if (worker->in_outage == (error != NULL))
         return;
     worker->in_outage = error != NULL;

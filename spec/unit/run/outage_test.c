@@ -7,6 +7,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -115,6 +116,42 @@ static void a_worker_that_fails_again_is_not_another_worker(void **state)
     assert_non_null(strstr(line, "for all 2 workers"));
 }
 
+static void a_lasting_outage_logs_its_new_reason_once(void **state)
+{
+    const struct text refused = TEXT_LITERAL("wrong password");
+    const int64_t lasting = START + OUTAGE_LASTING_US;
+    struct outage outage = {.now = 0};
+
+    (void)state;
+    begin(&outage, STATUS_LOST, "it is gone");
+    assert_true(outage_line(&outage, 1, LATER, line));
+    outage_continue(&outage, refused, lasting - 1);
+    outage_continue(&outage, TEXT_LITERAL("it is gone"), lasting);
+    assert_false(outage_line(&outage, 1, INT64_MAX, line));
+    outage_continue(&outage, refused, lasting);
+    assert_true(outage_line(&outage, 1, lasting, line));
+    assert_string_equal(line, "the outage continues: wrong password");
+    outage_continue(&outage, refused, 1000 * lasting);
+    assert_false(outage_line(&outage, 1, INT64_MAX, line));
+}
+
+static void a_reason_that_always_changes_does_not_flood(void **state)
+{
+    struct outage outage = {.now = 0};
+    int lines = 0;
+
+    (void)state;
+    begin(&outage, STATUS_LOST, "it is gone");
+    for (int64_t second = 1; second <= 3600; second++) {
+        char why[32];
+
+        (void)snprintf(why, sizeof(why), "port %d", (int)second);
+        outage_continue(&outage, text_of(why), START + second * 1000000);
+        lines += outage_line(&outage, 1, INT64_MAX, line);
+    }
+    assert_in_range(lines, 5, 15);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -124,6 +161,8 @@ int main(void)
         cmocka_unit_test(a_worker_that_fails_again_is_not_another_worker),
         cmocka_unit_test(a_host_of_one_worker_does_not_count),
         cmocka_unit_test(the_longest_reason_fits),
+        cmocka_unit_test(a_lasting_outage_logs_its_new_reason_once),
+        cmocka_unit_test(a_reason_that_always_changes_does_not_flood),
     };
 
     return cmocka_run_group_tests_name("outage", tests, NULL, NULL);
