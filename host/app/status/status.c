@@ -21,7 +21,7 @@
 #include "app/status/status_word.h"
 #include "driver/db/db_cluster.h"
 #include "sql_statements.h"
-#include "store/topic/high_water_mark.h"
+#include "store/topic/mark_hold.h"
 
 #define NAMES_MAX 64 /* consumers named in a suggestion */
 
@@ -83,6 +83,38 @@ static enum status read_topics(struct status_reading *reading,
         status = read_blocker(reading, &report->topics[kept++], diag);
     }
     report->ntopics = kept;
+    return status;
+}
+
+/* A mark that has not moved since it was found held need not be watched. */
+static bool was_held_long(const struct status_report *before,
+                          const struct status_topic *topic)
+{
+    const struct status_topic *then = before != NULL ? status_topic_find(
+                                                           before, topic->name)
+                                                     : NULL;
+
+    return then != NULL && then->held_long && then->mark == topic->mark;
+}
+
+/* A transaction would see the same state of the other sessions at each poll, so
+ * this runs after the snapshot. */
+static enum status judge_holds(struct status_reading *reading,
+                               struct diag *diag)
+{
+    const struct status_report *report = reading->report;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < report->ntopics; i++) {
+        struct status_topic *topic = &report->topics[i];
+
+        if (topic->blocked == NULL || topic->rule != NULL)
+            continue;
+        topic->held_long = was_held_long(reading->request->before, topic);
+        if (!topic->held_long)
+            status = mark_hold_lasts(reading->app->db, topic->name,
+                                     &topic->held_long, diag);
+    }
     return status;
 }
 
@@ -253,6 +285,8 @@ enum status status_read(struct application *app,
     if (status == STATUS_OK && request->consumer != NULL &&
         report->nconsumers == 0)
         status = unknown_consumer(&reading, diag);
+    if (status == STATUS_OK)
+        status = judge_holds(&reading, diag);
     if (status == STATUS_OK)
         status = status_activity_read(&reading, diag);
     if (status == STATUS_OK)

@@ -22,6 +22,7 @@ struct status_topic {
     int64_t end;
     int64_t start;
     const char *blocked; /* the reason why the mark cannot advance, or NULL */
+    bool held_long;      /* that reason has lasted long enough for a problem */
     /* Only for a source. */
     const char *rule;  /* the rule of its mark, if it was read */
     const char *error; /* why it cannot be read, or NULL */

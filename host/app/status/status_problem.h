@@ -15,8 +15,8 @@ void status_problem_find(const struct status_request *request,
 bool status_problem_stalled(const struct status_report *report,
                             const struct status_consumer *consumer);
 
-/** Describes what holds the mark of one of the consumer's sources, or returns
- * NULL. */
+/** Describes what has held the mark of one of the consumer's sources for a
+ * second, or returns NULL. */
 const char *status_problem_held_mark(const struct status_report *report,
                                      const struct status_consumer *consumer);
 

@@ -8,15 +8,16 @@
 #define ANSWER_WAIT_US (3 * CLOCK_SECOND)
 
 /* A mark is reported as held back only if it stays held for this many polls,
- * because short transactions constantly hold it back briefly. */
+ * because short transactions constantly hold it back briefly. It is a problem
+ * after twice as many, which take a second. */
 #define HELD_POLLS    10
 #define HELD_PAUSE_US (CLOCK_SECOND / 20)
 
-static enum status poll_source(struct source *source,
-                               struct source_state *state, struct diag *diag)
+/* Polls while the mark is held below `goal`. */
+static enum status await_mark(struct source *source, int64_t goal,
+                              struct source_state *state, struct diag *diag)
 {
-    enum status status = source_poll(source, ANSWER_WAIT_US, state, diag);
-    const int64_t goal = state->mark.end;
+    enum status status = STATUS_OK;
 
     for (int i = 0; status == STATUS_OK && i < HELD_POLLS &&
                     state->blocked[0] != '\0' && state->mark.mark < goal;
@@ -26,6 +27,23 @@ static enum status poll_source(struct source *source,
     }
     if (state->mark.mark >= goal)
         state->blocked[0] = '\0';
+    return status;
+}
+
+static enum status poll_source(struct source *source,
+                               struct source_state *state, bool *held_long,
+                               struct diag *diag)
+{
+    enum status status = source_poll(source, ANSWER_WAIT_US, state, diag);
+    const int64_t goal = state->mark.end;
+    struct source_state later;
+
+    if (status == STATUS_OK)
+        status = await_mark(source, goal, state, diag);
+    later = *state;
+    if (status == STATUS_OK)
+        status = await_mark(source, goal, &later, diag);
+    *held_long = status == STATUS_OK && later.blocked[0] != '\0';
     return status;
 }
 
@@ -78,8 +96,9 @@ static void add_topic(struct application *app, struct status_report *report,
     const char *name = joined(arena, TOPIC_TABLE, source, "");
     struct source_state state = {.rule = NULL};
     struct diag error;
+    bool held_long;
     enum status status = poll_source(source_of(topics_find(&app->topics, name)),
-                                     &state, &error);
+                                     &state, &held_long, &error);
     struct status_topic *topics = arena_alloc(arena, (report->ntopics + 1) *
                                                          sizeof(*topics));
 
@@ -94,6 +113,7 @@ static void add_topic(struct application *app, struct status_report *report,
         .blocked = status == STATUS_OK && state.blocked[0] != '\0'
                        ? joined(arena, name, ": ", state.blocked)
                        : NULL,
+        .held_long = held_long,
         .rule = state.rule,
     };
     if (status != STATUS_OK)

@@ -9,6 +9,7 @@
 
 void job_unattended_check(const struct status_reading *reading,
                           const struct typed_env *env,
+                          const struct job_counts *all,
                           const struct job_count *count);
 
 #endif

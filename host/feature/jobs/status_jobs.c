@@ -71,7 +71,7 @@ static enum status read_all(void *self, const struct status_reading *reading,
             status_word_classify(report, "jobs_paused", count->listener, 0,
                                  NULL);
         }
-        job_unattended_check(reading, &env, count);
+        job_unattended_check(reading, &env, &own->counts, count);
         note_wait(report, &env, count);
         add_problem(report, count->listener, count->failed, "failed",
                     "retry or delete");

@@ -451,27 +451,46 @@ enum status mark_horizon_held(struct db *db, const char *topic, bool *held,
     return status;
 }
 
+/* Appends the reason if the sequence's CACHE holds the mark. */
+static enum status blocked_by_guard(struct db *db, const char *topic,
+                                    struct watch *watch, struct buffer *out,
+                                    struct diag *diag)
+{
+    enum status status = read_horizon(db, topic, NULL, watch, diag);
+
+    if (status != STATUS_OK || watch->mark.end <= watch->mark.mark)
+        return status;
+    if (watch->cache != 1)
+        blocked_by_cache(watch, topic, out);
+    else if (watch->repaired[0] != '\0')
+        status = blocked_by_sessions(db, topic, watch, out, diag);
+    return status;
+}
+
+enum status mark_horizon_guarded(struct db *db, const char *topic,
+                                 bool *guarded, struct diag *diag)
+{
+    struct buffer reason = BUFFER_EMPTY;
+    struct watch watch = {.cache = 1};
+    enum status status = blocked_by_guard(db, topic, &watch, &reason, diag);
+
+    *guarded = reason.len > 0;
+    buffer_free(&reason);
+    return status;
+}
+
 enum status mark_horizon_blocker(struct db *db, const char *topic,
                                  struct buffer *out, struct diag *diag)
 {
     struct buffer holders = BUFFER_EMPTY;
     struct watch watch = {.cache = 1};
+    const size_t before = out->len;
     size_t count = 0;
-    enum status status = read_horizon(db, topic, NULL, &watch, diag);
+    enum status status = blocked_by_guard(db, topic, &watch, out, diag);
 
-    if (status != STATUS_OK || watch.mark.end <= watch.mark.mark)
+    if (status != STATUS_OK || watch.mark.end <= watch.mark.mark ||
+        out->len > before)
         return status;
-    if (watch.cache != 1) {
-        blocked_by_cache(&watch, topic, out);
-        return STATUS_OK;
-    }
-    if (watch.repaired[0] != '\0') {
-        size_t before = out->len;
-
-        status = blocked_by_sessions(db, topic, &watch, out, diag);
-        if (status != STATUS_OK || out->len > before)
-            return status;
-    }
     status = name_holders(db, topic, INT64_MAX, &count, &holders, diag);
     if (status == STATUS_OK && count > 0)
         blocked_by_holders(&watch, holders.data, out);

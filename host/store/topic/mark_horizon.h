@@ -10,7 +10,7 @@
  * the sequence until the transaction ends, so the locks identify the relevant
  * ones.
  *
- * Only store/topic/high_water_mark.c calls this.
+ * Only store/topic/high_water_mark.c and mark_hold.c call this.
  */
 #ifndef HOST_STORE_TOPIC_MARK_HORIZON_H
 #define HOST_STORE_TOPIC_MARK_HORIZON_H
@@ -30,6 +30,11 @@ enum status mark_horizon_held(struct db *db, const char *topic, bool *held,
 enum status mark_horizon_blocker(struct db *db, const char *topic,
                                  struct buffer *out,
                                  struct diag *diag) MUST_CHECK;
+
+/** Whether the sequence's CACHE keeps the mark below the end, whatever
+ * transactions are open. */
+enum status mark_horizon_guarded(struct db *db, const char *topic,
+                                 bool *guarded, struct diag *diag) MUST_CHECK;
 
 /** Begins a transaction, and queues the move of the event store's mark over
  * gapless events, which waits for no other transaction. The caller commits or

@@ -96,6 +96,27 @@ dialect.each(function(database)
       end
     end)
 
+    it("may wait for a listener with a lower priority number, while that one attempts its jobs", function()
+      local function listeners(priority)
+        return ([[m.listener "urgent" { delivery = "deferred", retry = { attempts = 3, delay = "1h", max_delay = "1h" },
+            on = { Due = function() error "later" end } },
+          m.event_type "Digest" { store = "typed", fields = { n = m.types.text() } },
+          m.listener "digest" { delivery = "deferred", priority = %d, on = { Digest = function() end } }]])
+          :format(priority)
+      end
+      for priority, expected in pairs { [10] = "", [0] = "jobs_overdue", [-10] = "jobs_overdue" } do
+        declare(listeners(priority))
+        emit "a"
+        run()
+        at "-1h"
+        app:ok("emit", { stdin = '{"type":"Digest","payload":{"n":"a"}}\n' })
+        assert.equal(expected, kinds "0s")
+        assert.equal(priority == 10, app:ok("status"):find "note: listener 'digest'.*priority.*'urgent'" ~= nil)
+        assert.equal("jobs_overdue", kinds "1m")
+        app.db:execute "DELETE FROM MOONTIDE_JOBS"
+      end
+    end)
+
     it("may wait for a concurrency limit, until the host dies #slow", function()
       local sink = webhook(app)
       sink:answer { ["*"] = "hang" }

@@ -8,13 +8,15 @@
 -- not for: sqlite mysql
 -- ?1 topic  ?2 horizon
 -- Gives: pid or NULL, name of a prepared transaction or NULL, user,
--- application, seconds since the transaction began.
+-- application, seconds since the transaction began, its virtual id, and the
+-- least and the most microseconds for which it can have held its position. The
+-- times are NULL if the server hides them.
 WITH locks AS MATERIALIZED (
     SELECT * FROM pg_catalog.pg_locks
 ), next AS (
     SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS id
 ), holders AS (
-    SELECT h.pid, h.relation,
+    SELECT h.pid, h.relation, h.virtualtransaction,
            (SELECT min(x.transactionid::text::bigint
                        + next.id - next.id % 4294967296
                        + CASE WHEN x.transactionid::text::bigint
@@ -59,7 +61,13 @@ WITH locks AS MATERIALIZED (
 SELECT h.pid, p.gid::text, coalesce(a.usename, p.owner)::text,
        a.application_name::text,
        extract(epoch FROM clock_timestamp()
-                          - coalesce(a.xact_start, p.prepared))::bigint
+                          - coalesce(a.xact_start, p.prepared))::bigint,
+       h.virtualtransaction,
+       (extract(epoch FROM clock_timestamp() - coalesce(
+            p.prepared,
+            CASE WHEN a.state LIKE 'idle in transaction%' THEN a.state_change END))
+        * 1000000)::bigint,
+       (extract(epoch FROM clock_timestamp() - a.xact_start) * 1000000)::bigint
   FROM holders AS h
   LEFT JOIN pg_catalog.pg_stat_activity AS a ON a.pid = h.pid
   LEFT JOIN pg_catalog.pg_prepared_xacts AS p

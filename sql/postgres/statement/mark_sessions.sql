@@ -3,7 +3,7 @@
 -- ALTER SEQUENCE makes supported servers discard all cached values.
 -- not for: sqlite mysql
 -- ?1 topic
--- Gives the same as mark_holders.
+-- Gives the first five columns of mark_holders.
 SELECT a.pid, NULL::text, a.usename::text, a.application_name::text,
        extract(epoch FROM clock_timestamp() - a.backend_start)::bigint
   FROM pg_catalog.pg_stat_activity AS a
