@@ -22,6 +22,7 @@ struct query_declaration {
     size_t nargs, nfields;
     /* The listed projections, and those whose tables the statement names. */
     const char **reads;
+    bool *listed; /* for each of `reads`: whether the declaration names it */
     size_t nreads;
     int64_t max_rows;
     int64_t time_limit_us; /* 0: limits.time */

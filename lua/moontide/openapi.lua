@@ -177,7 +177,8 @@ function Document:query(query)
   local name = query.name
   local row = self:schema(name .. " row", schemas.record(as_returned(query.fields), false))
   local result = self:schema(name .. " result",
-    schemas.shape { "rows", "truncated", rows = { row }, truncated = "boolean" })
+    schemas.shape { "rows", "truncated", "behind?", rows = { row }, truncated = "boolean",
+      ["behind?"] = { "ListenerBehind" } })
   local operation = self:form("queries.run", { query = name },
     { id = ("queries.%s.run"):format(name), summary = "Run the query " .. name, result = result })
   for i, arg in ipairs(query.args) do

@@ -95,11 +95,51 @@ static enum status find(struct op_call *call, const struct script *script,
         near != NULL ? near : "", near != NULL ? "'?" : "");
 }
 
+/* A listener whose work the rows may lack. */
+struct behind {
+    const char *listener, *state;
+};
+
+struct answer {
+    struct query_result result;
+    struct behind *behind;
+    size_t nbehind;
+};
+
+/* A listener often depends on another service. Unless the query names it, that
+ * service's maintenance or outage must not fail the request. Sets *state if
+ * the query runs without the listener. `status` is that of op_read_await. */
+static enum status excuse(const struct read_progress *progress,
+                          enum status status, bool *applied, const char **state,
+                          struct diag *diag)
+{
+    const bool timed_out = status == STATUS_BUSY;
+    bool lags = timed_out || (status == STATUS_OK && !*applied);
+    bool retries = false;
+
+    for (const struct read_progress *p = progress; p != NULL; p = p->next)
+        lags |= status == STATUS_OK && p->only_backlog;
+    if (timed_out && !progress->paused) {
+        struct diag why;
+
+        if (read_progress_retries(progress, &retries, &why) != STATUS_OK) {
+            *diag = why;
+            return why.status;
+        }
+    }
+    if (!lags || !(progress->paused || retries))
+        return status;
+    *state = progress->paused ? "paused" : "retrying";
+    *applied = true;
+    return STATUS_OK;
+}
+
 /* A projection of another topic has nothing to wait for. */
 static enum status await_reads(struct op_call *call, struct application *app,
                                const struct query_declaration *query,
                                int64_t waited_us, struct arena *arena,
-                               bool *ready, struct diag *diag)
+                               struct answer *out, bool *ready,
+                               struct diag *diag)
 {
     struct read_chain *wait = &((struct op_query *)call->data)->wait;
     const char *topic = NULL;
@@ -110,6 +150,7 @@ static enum status await_reads(struct op_call *call, struct application *app,
     for (size_t i = 0; status == STATUS_OK && i < query->nreads; i++) {
         const struct declaration *d;
         struct read_progress progress;
+        const char *state = NULL;
         bool applied = false;
 
         status = op_read_projection(app->script, query->reads[i], &d, diag);
@@ -130,9 +171,17 @@ static enum status await_reads(struct op_call *call, struct application *app,
         topic = d->source;
         of_projection |= declaration_is_projection(d);
         status = read_progress_load(&progress, app, d, arena, diag);
-        if (status == STATUS_OK)
-            status = op_read_await(call, wait, &progress, waited_us, &applied,
-                                   diag);
+        if (status != STATUS_OK)
+            return status;
+        status = op_read_await(call, wait, &progress, waited_us, &applied,
+                               diag);
+        if (!declaration_is_projection(d) && !query->listed[i])
+            status = excuse(&progress, status, &applied, &state, diag);
+        if (state != NULL) {
+            out->behind = arena_grow(arena, out->behind, out->nbehind,
+                                     sizeof(*out->behind));
+            out->behind[out->nbehind++] = (struct behind){d->name, state};
+        }
         *ready &= applied;
     }
     if (status == STATUS_OK && topic == NULL)
@@ -143,9 +192,18 @@ static enum status await_reads(struct op_call *call, struct application *app,
     return status;
 }
 
+static void behind_members(struct result *r, const void *value)
+{
+    const struct behind *behind = value;
+
+    result_string(r, "listener", behind->listener);
+    result_string(r, "state", behind->state);
+}
+
 static void result_members(struct result *r, const void *value)
 {
-    const struct query_result *result = value;
+    const struct answer *answer = value;
+    const struct query_result *result = &answer->result;
 
     if (result_member(r, "rows", "[\"object\"]", false)) {
         buffer_append_char(r->out, '[');
@@ -153,10 +211,14 @@ static void result_members(struct result *r, const void *value)
         buffer_append_char(r->out, ']');
     }
     result_bool(r, "truncated", result->truncated);
+    if (result_if(r, answer->nbehind > 0))
+        result_list(r, "behind?",
+                    RESULT_AS("ListenerBehind", struct behind, behind_members),
+                    answer->behind, answer->nbehind);
 }
 
 static const struct result_type result_type = RESULT(
-    "QueryResult", struct query_result, result_members);
+    "QueryResult", struct answer, result_members);
 
 /* A projection of the query whose table still has its former shape, or NULL. */
 static const char *find_outdated(struct application *app,
@@ -182,24 +244,24 @@ static const char *find_outdated(struct application *app,
 
 static enum status answer(struct op_call *call, struct application *app,
                           const struct query_declaration *query,
-                          const struct db_value *values, struct diag *diag)
+                          const struct db_value *values, struct answer *out,
+                          struct diag *diag)
 {
     const int64_t limit = query->time_limit_us > 0
                               ? query->time_limit_us
                               : app->settings->limit_time_us;
-    struct query_result result = {.count = 0};
+    struct query_result *result = &out->result;
     const char *outdated;
-    enum status status = query_run(app->db, query, values, limit, &result,
-                                   diag);
+    enum status status = query_run(app->db, query, values, limit, result, diag);
 
     /* A deployment may just have switched or changed the tables. */
     if ((status == STATUS_PERMANENT ||
          (status == STATUS_CONFLICT && !db_is_lock_timeout(diag))) &&
-        result.count == 0)
-        status = query_run(app->db, query, values, limit, &result, diag);
+        result->count == 0)
+        status = query_run(app->db, query, values, limit, result, diag);
     outdated = status == STATUS_PERMANENT ? find_outdated(app, query) : NULL;
     if (status == STATUS_OK)
-        op_write(call, &result);
+        op_write(call, out);
     else if (outdated != NULL)
         status = diag_set(
             diag, STATUS_BUSY,
@@ -210,7 +272,7 @@ static enum status answer(struct op_call *call, struct application *app,
                  "it did not finish within %g s; add an index, or raise its "
                  "time_limit",
                  (double)limit / CLOCK_SECOND);
-    buffer_free(&result.rows);
+    buffer_free(&result->rows);
     return status == STATUS_OK
                ? status
                : diag_wrap(diag, "%s:%d: query '%s'", query->file, query->line,
@@ -224,6 +286,7 @@ enum status op_query_try(struct op_call *call, struct application *app,
     struct arena arena = ARENA_EMPTY;
     const struct query_declaration *query;
     struct db_value *values = NULL;
+    struct answer out = {.nbehind = 0};
     enum status status = find(call, app->script, &query, diag);
 
     *ready = true;
@@ -232,9 +295,10 @@ enum status op_query_try(struct op_call *call, struct application *app,
         status = query_bind(query, q->args, q->nargs, &arena, &values, diag);
     q->invalid = status != STATUS_OK;
     if (status == STATUS_OK && q->wait.position > 0)
-        status = await_reads(call, app, query, waited_us, &arena, ready, diag);
+        status = await_reads(call, app, query, waited_us, &arena, &out, ready,
+                             diag);
     if (status == STATUS_OK && *ready)
-        status = answer(call, app, query, values, diag);
+        status = answer(call, app, query, values, &out, diag);
     arena_free(&arena);
     return status;
 }

@@ -167,11 +167,15 @@ static void take_reads(const struct declare_build *b,
          d++) {
         bool reads = !projections ? uses_listener(set, sql, d)
                                   : uses_tables(sql, d, set->dialect);
+        bool named = false;
 
         for (size_t i = 0; i < count; i++)
-            reads |= text_equal(listed[i], text_of(d->name));
-        if (!reads || declaration_is_projection(d) != projections)
+            named |= text_equal(listed[i], text_of(d->name));
+        if (!(reads || named) || declaration_is_projection(d) != projections)
             continue;
+        q->listed = arena_grow(set->arena, q->listed, q->nreads,
+                               sizeof(*q->listed));
+        q->listed[q->nreads] = named;
         q->reads = arena_grow(set->arena, q->reads, q->nreads,
                               sizeof(*q->reads));
         q->reads[q->nreads++] = d->name;

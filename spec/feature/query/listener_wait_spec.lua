@@ -39,6 +39,8 @@ for name, options in pairs {
   all[#all + 1] = moontide.listener(name)(options)
   all[#all + 1] = moontide.query("with_" .. name) { sql = "SELECT count(*) AS n FROM items, " .. name,
     fields = { n = t.integer() } }
+  all[#all + 1] = name ~= "queued" and moontide.query("with_named_" .. name) { reads = { name },
+    sql = "SELECT count(*) AS n FROM items, " .. name, fields = { n = t.integer() } } or nil
 end
 return all]]
 
@@ -59,13 +61,36 @@ dialect.each(function(database)
       { type = "Other" } }
     app:moontide("run", "--until-idle")
     assert.matches("position 1 is a dead letter", ask("buried", "1").err)
-    assert.matches("has not applied position 1", ask("retrying", "1").err)
+    for _, name in ipairs { "retrying", "paused" } do
+      assert.matches("has not applied position 1", ask("named_" .. name, "1").err)
+      assert.same({ rows = { { n = 0 } }, truncated = false, behind = { { listener = name, state = name } } },
+        app:json("query", "with_" .. name, "--wait", "1", "--timeout", name == "paused" and "1h" or "1ms"))
+      assert.matches("may lack the work of listener", ask(name, "1").err)
+    end
+    assert.is_nil(app:json("query", "with_retrying", "--wait", "2").behind)
     assert.matches("is halted", ask("halted", "1").err)
     for _, name in ipairs { "buried", "retrying" } do assert.equal("n\n0\n", ask(name, "2").out, name) end
     for _, name in ipairs(names) do assert.equal("n\n0\n", ask(name, "3", "1h").out, name) end
     app:ok("resume", "paused")
     assert.matches("has not applied position 2", ask("paused", "2").err)
     assert.equal("n\n0\n", ask("paused", "3").out)
+  end)
+
+  it("a query waits for a retrying listener, and has its row if the retry succeeds in time", function()
+    local app = application.new { database = database, handlers = { ["a.lua"] = TROUBLED } }
+    finally(function() app:close() end)
+    for name in ("buried retrying halted paused queued"):gmatch "%a+" do
+      app:write(name .. ".sql", ("CREATE TABLE IF NOT EXISTS %s (n INTEGER PRIMARY KEY);"):format(name))
+    end
+    app:append { { type = "Set", payload = '{"bad":true}' } }
+    app:moontide("run", "--until-idle")
+    local query = app:start("query", "with_retrying", "--json", "--wait", "1", "--timeout", "1h")
+    app:write("handlers/a.lua", (TROUBLED:gsub("%(event%) assert%(not event.payload.bad%)",
+      '(_, ctx) ctx:upsert("retrying", { n = 1 })')))
+    app:ok("dead-letters", "retry", "--consumer", "retrying", "--all", "--status", "FAILED")
+    app:moontide("run", "--until-idle")
+    query:wait(60)
+    assert.same({ rows = { { n = 1 } }, truncated = false }, application.json.decode(query:out()))
   end)
 
   it("a query waits for a listener of the topic, unless a projection also declares the table", function()
@@ -80,11 +105,12 @@ dialect.each(function(database)
     app:ok("pause", "sharer")
     app:append { { type = "Set" } }
     app:moontide("run", "--until-idle")
-    assert.matches("listener 'labeller' has not applied position 1", ask(75, "joined").err)
+    assert.matches('listener "labeller", whose state is "paused"', ask(0, "joined").err)
     assert.matches("listener 'sharer' has not applied position 1", ask(75, "listed").err)
     ask(0, "shared")
     ask(0, "other_topic")
     app:ok("resume", "labeller")
+    assert.matches("listener 'labeller' has not applied position 1", ask(75, "joined").err)
     app:moontide("run", "--until-idle")
     assert.equal("n\n1\n", ask(0, "joined").out)
   end)

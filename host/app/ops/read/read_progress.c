@@ -329,6 +329,37 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
     return status;
 }
 
+static enum status take_retry(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)row, (void)diag;
+    *(bool *)arg = true;
+    return STATUS_OK;
+}
+
+enum status read_progress_retries(const struct read_progress *progress,
+                                  bool *retries, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    *retries = false;
+    for (const struct read_progress *p = progress;
+         status == STATUS_OK && p != NULL; p = p->next) {
+        const struct db_value params[] = {db_string(p->consumer_id),
+                                          db_string(p->declaration->source),
+                                          db_integer(INT64_MAX),
+                                          db_string(NULL),
+                                          db_integer(0),
+                                          db_boolean(true),
+                                          db_integer(0)};
+
+        if (p->undelivered)
+            status = db_rows_each(p->app->db,
+                                  DB_BIND_ALL(SQL_READ_UNDELIVERED, params),
+                                  take_retry, retries, diag);
+    }
+    return status;
+}
+
 struct read_obstacle
 read_progress_obstacle(const struct read_progress *progress, const char *key)
 {

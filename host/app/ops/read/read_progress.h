@@ -72,6 +72,11 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
                                 int64_t position, bool past_dead_letters,
                                 bool *applied, struct diag *diag) MUST_CHECK;
 
+/** Whether the consumer has a failed message that it will retry, in any of its
+ * sources. */
+enum status read_progress_retries(const struct read_progress *progress,
+                                  bool *retries, struct diag *diag) MUST_CHECK;
+
 /** Finds the pending message that a check has met in the first source, if any.
  * `key` is NULL for all keys. */
 struct read_obstacle

@@ -37,6 +37,20 @@ static void add_row(struct output_table *table, struct json_value row,
     }
 }
 
+static void print_behind(struct cli *cli, struct json_value list)
+{
+    struct json_members items = json_members_of(list);
+    struct json_value item, listener, state;
+
+    while (json_items_next(&items, &item))
+        if (json_find(item, TEXT_LITERAL("listener"), &listener) &&
+            json_find(item, TEXT_LITERAL("state"), &state))
+            fprintf(cli->err,
+                    "the rows may lack the work of listener " TEXT_FORMAT
+                    ", whose state is " TEXT_FORMAT "\n",
+                    TEXT_ARGS(listener.raw), TEXT_ARGS(state.raw));
+}
+
 static void print_rows(struct cli *cli, const struct op_call *call)
 {
     struct json_members members = json_members_of(
@@ -67,6 +81,8 @@ static void print_rows(struct cli *cli, const struct op_call *call)
             cli->err,
             "only the first %zu rows; page by an argument, or raise max_rows\n",
             count);
+    if (json_members_next(&members, &scratch, &name, &value))
+        print_behind(cli, value);
     buffer_free(&scratch);
     arena_free(&arena);
 }
