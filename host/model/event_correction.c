@@ -1,6 +1,7 @@
 #include "model/event_correction.h"
 
 #include "base/json.h"
+#include "model/empty_lists.h"
 
 #include <stdlib.h>
 
@@ -43,6 +44,11 @@ static void merge(struct json_value stored, struct json_value patch,
 
     if (patch.kind != JSON_OBJECT) {
         buffer_append_text(out, patch.raw);
+        return;
+    }
+    /* Lua writes an empty list as {}. */
+    if (stored.kind == JSON_ARRAY && empty_lists_is_empty_object(patch)) {
+        buffer_append_string(out, "[]");
         return;
     }
     if (stored.kind != JSON_OBJECT)

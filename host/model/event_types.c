@@ -34,7 +34,7 @@ bool event_types_have_personal(const struct event_types *types)
 
 enum event_age event_type_age(const struct event_type *type, int revision)
 {
-    if (revision == type->revision)
+    if (revision == type->revision || type->any_revision)
         return EVENT_CURRENT;
     if (revision > type->revision)
         return EVENT_NEWER;

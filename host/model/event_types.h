@@ -69,6 +69,8 @@ struct event_type {
     const struct event_personal *personal; /* or NULL */
     const struct event_correction *corrections; /* sorted by id */
     size_t ncorrections;
+    /* Only corrections are declared, so each revision is read as stored. */
+    bool any_revision;
 };
 
 /** Sorted by name. Owned by the script until it closes. */

@@ -90,5 +90,7 @@ return function(d, spec)
   tags.take(d, spec)
   personal.take(d, spec.personal)
   corrections.take(d, spec.corrections)
+  -- Correcting one event must not make the type's other events unreadable.
+  d.any_revision = spec.corrections ~= nil and #take.sorted_keys(spec) == 1
   strict.event_types[d.name] = d
 end

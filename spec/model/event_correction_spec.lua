@@ -100,6 +100,70 @@ dialect.each(function(database)
       assert.same({ 20, 4301, 4321 }, { state("own", "y").sum, state("own", "x").sum, state("streams", "y").sum })
     end)
 
+    it("leaves the other events of an undeclared type readable, whatever their revisions", function()
+      local readers = ([[m.projection "sums" { key = m.by "shop", on = { %s } }, m.aggregate "order" { apply = { %s },
+        commands = { tell = function(s) return m.reject("sum " .. s.sum) end,
+          pay = function() return m.event("Paid", { amount = 4000, shop = "x" }) end } }]]):format(SUM, SUM)
+      local function revised(revision, id)
+        local event = paid(id, '{"amount":50000,"shop":"x"}')
+        event.revision = revision
+        return event
+      end
+      local other = WRONG:gsub("7$", "9")
+      start(FIX:gsub("} },$", (", [%q] = { amount = 0 } } },"):format(other)) .. readers)
+      app:append { revised(1), revised(7), revised(3, other) }
+      app:ok("command", "order", "A", "pay", "{}")
+      app:ok("run", "--until-idle")
+      assert.equal(104021, state("sums", "x").sum)
+      assert.matches("sum 104021", app:fails(3, "command", "order", "A", "tell", "{}"))
+      deploy(FIX:gsub("{ corrections", "{ revision = 0, corrections") .. readers)
+      assert.matches("newer revision", app:moontide("command", "order", "A", "tell", "{}").err)
+    end)
+
+    for name, key in pairs { ["its handler"] = 'm.by "shop"',
+      ["its key"] = "function(e) return e.payload.amount + 0 and e.payload.shop end" } do
+      it(("is applied by rebuild --key after a failure of %s was skipped"):format(name), function()
+        local sums = ('m.projection "sums" { key = %s, on = { %s } }'):format(key, SUM)
+        start(sums)
+        app:append { paid(nil, '{"amount":"uncorrected","shop":"x"}') }
+        -- A host deletes the skips that it has passed, so they are put back afterwards.
+        local skips = "CONSUMER_SKIPPED_MESSAGES"
+        app.db:execute(("CREATE TABLE kept AS SELECT * FROM %s"):format(skips))
+        for _, position in ipairs { "1", "4" } do
+          app:moontide("run", "--until-idle")
+          app:ok("dead-letters", "delete", position, "--consumer", "sums")
+          app.db:execute(("INSERT INTO kept SELECT * FROM %s WHERE message_position = %s"):format(skips, position))
+          app:moontide("resume", "sums")
+        end
+        app:ok("run", "--until-idle")
+        app.db:execute(("DELETE FROM %s; INSERT INTO %s SELECT * FROM kept"):format(skips, skips))
+        deploy('m.event_type "Paid" { corrections = { [WRONG] = { amount = 20 } } },' .. sums)
+        assert.equal(301, state("sums", "x").sum)
+        app:ok("rebuild", "sums", "--key", "x")
+        assert.equal(321, state("sums", "x").sum)
+      end)
+    end
+
+    it("is reported by the plan if it does not exist or has another type", function()
+      local emitted, absent = WRONG:gsub("7$", "8"), WRONG:gsub("7$", "9")
+      start(([[m.event_type "Paid" { corrections = { [WRONG] = "ignore", [%q] = "ignore", [%q] = "ignore" } },
+        m.event_type "Payed" { corrections = { [STRAY] = "ignore" } }]]):format(emitted, absent))
+      app:ok("emit", { stdin = ('{"id":"%s","type":"Paid","payload":{}}\n'):format(emitted) })
+      local found = app:json("plan").changes
+      assert.same({ 2, "correction", "correction" }, { #found, found[1].change, found[2].change })
+      assert.matches(absent:gsub("%-", "%%-") .. ".*no stored event has that id", found[1].message)
+      assert.matches(STRAY:gsub("%-", "%%-") .. ".*stored as 'Paid'", found[2].message)
+    end)
+
+    it("has an empty list for {} where a list is stored or declared", function()
+      start([[m.event_type "Paid" { extra_fields = true, fields = { added = m.types.list(m.types.text()) },
+          corrections = { [WRONG] = { added = {}, items = {}, map = {}, to = { lines = {} }, word = {} } } },
+        m.publisher "out" { to = "stdout:" }, m.route "all" { to = "out", start = "beginning" }]],
+        '{"items":[1],"map":{"a":1},"to":{"lines":[2]},"word":"x"}')
+      assert.matches('{"added":[],"items":[],"map":{"a":1},"to":{"lines":[]},"word":{}}',
+        app:expect(0, "run", "--until-idle").out, 1, true)
+    end)
+
     it("is merged for a route, and keeps the digits of other members", function()
       start([[m.event_type "Paid" { corrections = { [STRAY] = "ignore",
           [WRONG] = { to = { zip = "2" }, list = { 3 }, note = m.null } } },

@@ -8,6 +8,7 @@
 #include "engine/rows/code_note.h"
 #include "engine/rows/hole.h"
 #include "engine/rows/lost_history.h"
+#include "model/event_correction.h"
 #include "model/handler_unit.h"
 #include "model/projection/projection_replace.h"
 #include "sql_statements.h"
@@ -210,6 +211,30 @@ static bool has_passed(const struct pass *p, const struct message *message,
            !holes_contain(p->holes, p->nholes, message->position, partition);
 }
 
+/* A correction takes precedence, because the skip was of the wrong event. `key`
+ * is as in skips_hold. */
+static bool is_left_out(const struct pass *p, const struct message *message,
+                        struct text key)
+{
+    return skips_hold(&p->skips, message->position, key) &&
+           event_correction_find(p->repair->fold.handler.event_types,
+                                 message->type, &message->id) == NULL;
+}
+
+/* Other replays of the key must now include the message too. */
+static enum status end_skip(const struct pass *p, const struct unit *unit,
+                            struct diag *diag)
+{
+    const struct repair *r = p->repair;
+
+    return db_execute(r->app->db,
+                      SQL(SKIPPED_DELETE_KEY, db_string(r->consumer->row.id),
+                          db_string(p->reader.declaration->source),
+                          db_integer(unit->message->position),
+                          db_text_value(unit->key)),
+                      NULL, diag);
+}
+
 static enum status add_units(struct pass *p, const struct message *message,
                              struct diag *diag)
 {
@@ -222,7 +247,7 @@ static enum status add_units(struct pass *p, const struct message *message,
              has_passed(p, message, keyless.partition)))
         keyless.partition++;
     if (keyless.partition == p->checkpoints.partitions ||
-        skips_hold(&p->skips, message->position, TEXT_NONE))
+        is_left_out(p, message, TEXT_NONE))
         return STATUS_OK;
     status = key_reader_keys(&p->reader, message, &failure, diag);
     if (status != STATUS_FAILED)
@@ -311,15 +336,18 @@ static enum status replay_page(struct pass *p, struct diag *diag)
 
     for (size_t i = 0; status == STATUS_OK && i < reader->page.count; i++)
         status = add_units(p, &reader->page.messages[i], diag);
-    for (size_t i = 0; i < reader->nunits; i++) {
+    for (size_t i = 0; status == STATUS_OK && i < reader->nunits; i++) {
         const struct unit unit = reader->units[i];
 
         if (!has_passed(p, unit.message, unit.partition))
             continue;
-        if (skips_hold(&p->skips, unit.message->position, unit.key))
+        if (is_left_out(p, unit.message, unit.key)) {
             p->repair->result->left_out++;
-        else
-            reader->units[count++] = unit;
+            continue;
+        }
+        if (skips_hold(&p->skips, unit.message->position, unit.key))
+            status = end_skip(p, &unit, diag);
+        reader->units[count++] = unit;
     }
     if (status != STATUS_OK || count == 0)
         return status;

@@ -81,7 +81,7 @@ static const char *check_event(lua_State *L, const struct handler_job *job,
                                      : text_of(job->call->declaration->name));
     if (target == NULL)
         return NULL;
-    if (type == NULL || event->revision == type->revision)
+    if (type == NULL || event_type_age(type, event->revision) == EVENT_CURRENT)
         return check_type(L, job, target, event->type);
     return check_older(L, job, target, type, event);
 }
@@ -123,7 +123,8 @@ enum status aggregate_check_append(struct handler_code *code,
         return STATUS_OK;
     if (type != NULL && !event->has_revision)
         a.event.revision = type->revision;
-    newest = type == NULL || a.event.revision == type->revision;
+    newest = type == NULL ||
+             event_type_age(type, a.event.revision) == EVENT_CURRENT;
     if (newest && handler_code_find(code, target, event->type) != MAP_ABSENT)
         return STATUS_OK;
     if (newest && type != NULL &&

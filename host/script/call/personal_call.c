@@ -159,7 +159,7 @@ enum status personal_call_parts(struct handler_code *code,
     if (u.type != NULL && u.revision == u.type->revision &&
         event_renamed(code->state, code->set, u.type, u.payload))
         u.revision--;
-    if (u.type == NULL || u.revision == u.type->revision) {
+    if (u.type == NULL || event_type_age(u.type, u.revision) == EVENT_CURRENT) {
         *parts = arena_alloc(arena, sizeof(**parts));
         **parts = (struct event_part){message->type, message->payload};
         *count = 1;

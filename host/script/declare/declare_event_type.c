@@ -1,5 +1,6 @@
 #include "script/declare/declare_event_type.h"
 
+#include "model/empty_lists.h"
 #include "model/event_correction.h"
 #include "model/typed/typed_layout.h"
 #include "script/declare/declare_personal.h"
@@ -71,7 +72,9 @@ static void take_corrections(const struct declare_build *b,
         lua_rawgeti(b->L, -1, (int)i + 1);
         one.at = lua_gettop(b->L);
         (void)uuid_parse(declare_text(&one, "id"), &list[i].id);
-        list[i].patch = declare_text(&one, "patch");
+        list[i].patch = empty_lists_fix(type->fields, type->nfields,
+                                        declare_text(&one, "patch"),
+                                        b->set->arena);
         lua_pop(b->L, 1);
     }
     lua_pop(b->L, 1);
@@ -90,12 +93,13 @@ static void take_event_type(const struct declare_build *b,
     type->extra_fields = declare_boolean(b, b->at, "extra_fields");
     type->into = declare_texts(b, "into", &type->ninto);
     take_tags(b, type);
-    take_corrections(b, type);
+    type->any_revision = declare_boolean(b, b->at, "any_revision");
     type->personal = declare_personal(b);
     type->archives = declare_boolean(b, b->at, "archive");
     lua_getfield(b->L, b->at, "fields");
     type->has_fields = lua_istable(b->L, -1);
     type->fields = declare_fields(b, &type->nfields);
+    take_corrections(b, type);
 }
 
 /* Builds the table layout of the last entry in `types`, and checks that its

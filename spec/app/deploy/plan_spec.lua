@@ -196,6 +196,8 @@ local CASES = {
   { "missed-events", tagged '"who"', tagged 'who = "other"' },
   { "older-tag", tagged('who = "other"', "revision = 1, upcast = { [0] = { remove = { 'x' } } }"), tagged '"who"',
     says = "decisions are refused until" },
+  { "correction", PLAIN,
+    PLAIN .. ', m.event_type "Noted" { corrections = { ["0192f0c1-7b5a-7c3e-8a41-5d2f6e9b1c07"] = "ignore" } }' },
   { "removed-tag", tagged '"who", "other"', tagged '"who"' },
   { "removed-tag", tagged '"who"', PLAIN, name = "the last one" },
   { "added", typed "n", worker "w", name = "a deferred listener" },

@@ -6,6 +6,7 @@
 #include "app/deploy/plan/listener_tables.h"
 #include "app/deploy/plan/plan_aggregates.h"
 #include "app/deploy/plan/plan_consumer.h"
+#include "app/deploy/plan/plan_corrections.h"
 #include "app/deploy/plan/plan_database.h"
 #include "app/deploy/plan/plan_first_names.h"
 #include "app/deploy/plan/plan_one_way.h"
@@ -340,6 +341,7 @@ static const struct {
     {.run = closing_inspect_archives},
     {.features = FEATURE_BEFORE_CONTRACTS},
     {.run = contracts_inspect},
+    {.run = plan_corrections},
     {.run = plan_values},
     {.run = plan_sagas},
     {.run = plan_one_way},

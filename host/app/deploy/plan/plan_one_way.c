@@ -58,7 +58,7 @@ static enum status inspect_revision(struct plan *plan,
                  type->file, type->line, name.data, revision);
     /* An undeclared type is read as stored. New scripts may intend that. */
     if (revision < deployed && declaration_reads(d, name) &&
-        (type != NULL ||
+        ((type != NULL && !type->any_revision) ||
          release_goes_back(&plan->release, plan->release.newest)))
         return find_newer(plan, d, name, revision, diag);
     return STATUS_OK;

@@ -58,6 +58,7 @@ enum verdict {
     X(ARCHIVED, "archived", HALT, ACCEPT)                                      \
     X(SCHEMA_VERSION, "schema-version", WARN, WARN)                            \
     X(FIELDS, "fields", WARN, WARN)                                            \
+    X(CORRECTION, "correction", WARN, WARN)                                    \
     X(TAG, "tag", REBUILD, REBUILD)                                            \
     X(OLDER_TAG, "older-tag", WARN, WARN)                                      \
     X(MISSED_EVENTS, "missed-events", REFUSE, REFUSE)                          \
