@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "driver/db/catalog.h"
+#include "feature/copy/copy_time.h"
 #include "sql_statements.h"
 
 #include <float.h>
@@ -71,10 +72,17 @@ struct copy_limit copy_limit_of(const struct copy_server *server,
             limit.kind = COPY_DIGITS;
     } else if (strcasecmp(declared, server->single) == 0) {
         limit.kind = COPY_SINGLE;
-    } else if (starts(declared, "timestamp") || starts(declared, "datetime")) {
-        limit.kind = COPY_SECONDS;
+    } else if (starts(declared, "time") || starts(declared, "datetime")) {
+        limit.kind = starts(declared, "timestamp") ||
+                             starts(declared, "datetime")
+                         ? COPY_SECONDS
+                         : COPY_CLOCK;
+        limit.has_zone = starts(declared, "timetz") ||
+                         strcasestr(declared, "with time zone") != NULL;
         limit.scale = number_after(declared, '(', server->time_digits);
         limit.cuts = !server->rounds_times;
+    } else if (strcasecmp(declared, "date") == 0) {
+        limit.kind = COPY_DAY;
     } else if (server->rounds_integers && strcasestr(declared, "int") != NULL) {
         limit.kind = COPY_WHOLE;
     }
@@ -155,7 +163,7 @@ static bool round_single(double *number)
     return *number != given && strtod(text, NULL) != given;
 }
 
-static bool round_time(const struct copy_limit *limit, int64_t *us)
+bool copy_limit_round_time(const struct copy_limit *limit, int64_t *us)
 {
     int64_t unit = CLOCK_SECOND, rest;
 
@@ -166,13 +174,32 @@ static bool round_time(const struct copy_limit *limit, int64_t *us)
     return rest != 0;
 }
 
+static bool respell(const struct copy_limit *limit, struct db_value *value,
+                    struct arena *arena)
+{
+    char spelled[COPY_TIME_SIZE];
+    bool is_same;
+
+    if (!copy_time_spell(limit, value->as.text, spelled))
+        return false;
+    /* A date loses its time without a flag. */
+    is_same = limit->kind == COPY_DAY
+                  ? strncmp(value->as.text.data, spelled, strlen(spelled)) == 0
+                  : copy_time_same(value->as.text, spelled);
+    value->as.text = arena_copy(arena, text_of(spelled));
+    return !is_same;
+}
+
 bool copy_limit_round(const struct copy_limit *limit, struct db_value *value,
                       struct arena *arena)
 {
     double number;
 
     if (limit->kind == COPY_SECONDS && value->type == DB_TIMESTAMP)
-        return round_time(limit, &value->as.integer);
+        return copy_limit_round_time(limit, &value->as.integer);
+    if ((limit->kind == COPY_CLOCK || limit->kind == COPY_DAY) &&
+        value->type == DB_TEXT)
+        return respell(limit, value, arena);
     if (limit->kind == COPY_DIGITS && value->type == DB_TEXT)
         return round_digits(value->as.text, limit->scale, value, arena);
     if (value->type != DB_DOUBLE || !isfinite(value->as.number))
@@ -191,9 +218,12 @@ bool copy_limit_exceeds(const struct copy_limit *limit,
                         const struct db_value *value)
 {
     struct text text = value->as.text;
+    char spelled[COPY_TIME_SIZE];
 
     if (value->type != DB_TEXT)
         return false;
+    if (limit->kind == COPY_CLOCK)
+        return !copy_time_spell(limit, text, spelled);
     if (limit->kind == COPY_DIGITS) {
         char *end;
 

@@ -23,9 +23,12 @@ struct copy_limit {
         COPY_SINGLE,
         COPY_WHOLE,
         COPY_SECONDS, /* with `scale` digits after the point */
+        COPY_CLOCK,   /* a time of day, likewise */
+        COPY_DAY,
     } kind;
     int size, scale;
-    bool cuts; /* a time, instead of rounding it */
+    bool cuts;     /* a time, instead of rounding it */
+    bool has_zone; /* a time of day keeps its offset */
 };
 
 enum status copy_limit_server(struct db *db, struct arena *arena,
@@ -40,7 +43,11 @@ struct copy_limit copy_limit_of(const struct copy_server *server,
 bool copy_limit_round(const struct copy_limit *limit, struct db_value *value,
                       struct arena *arena);
 
-/** Whether a text is too long, or is not the number that the column needs. */
+/** The same for the microseconds of a time. */
+bool copy_limit_round_time(const struct copy_limit *limit, int64_t *us);
+
+/** Whether a text is too long, or is not the number or the time that the column
+ * needs. */
 bool copy_limit_exceeds(const struct copy_limit *limit,
                         const struct db_value *value);
 

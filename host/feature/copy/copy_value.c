@@ -162,19 +162,27 @@ static struct text as_text(const struct db_value *value, int scale,
     return result;
 }
 
-/* SQL writes a time with a space, and in UTC without a zone. */
+/* SQL writes a time with a space, and in UTC without a zone. It may omit the
+ * seconds. */
 static bool parse_time(struct text text, int64_t *us)
 {
     char full[CLOCK_TEXT_SIZE + 16];
+    int len;
 
     if (clock_parse(text, us, NULL) == STATUS_OK)
         return true;
     if (text.len < 10 || text.len > CLOCK_TEXT_SIZE)
         return false;
-    (void)snprintf(full, sizeof(full), "%.*s%sZ", TEXT_ARGS(text),
-                   text.len == 10 ? "T00:00:00" : "");
+    if (text.len == 16 || (text.len > 16 && text.data[16] != ':'))
+        len = snprintf(full, sizeof(full), "%.16s:00%.*sZ", text.data,
+                       (int)text.len - 16, text.data + 16);
+    else
+        len = snprintf(full, sizeof(full), "%.*s%sZ", TEXT_ARGS(text),
+                       text.len == 10 ? "T00:00:00" : "");
     full[10] = 'T';
-    return clock_parse(text_of(full), us, NULL) == STATUS_OK;
+    return clock_parse(text_of(full), us, NULL) == STATUS_OK ||
+           clock_parse((struct text){full, (size_t)len - 1}, us, NULL) ==
+               STATUS_OK;
 }
 
 static bool fix_scale(struct db_value *value, int scale, struct arena *arena)
@@ -281,12 +289,13 @@ enum status copy_value_read(struct copy_column *column, enum copy_side side,
     if (!rounded || side == COPY_TO)
         return STATUS_OK;
     column->rounded++;
-    return column->may_round ? STATUS_OK
-                             : diag_set(diag, STATUS_INVALID,
-                                        "the type %s would round the value of "
-                                        "column %s; give --round to allow that",
-                                        column->shape[COPY_TO]->declared,
-                                        column->shape[side]->name);
+    return column->may_round
+               ? STATUS_OK
+               : diag_set(diag, STATUS_INVALID,
+                          "the type %s would round or respell the value of "
+                          "column %s; give --round to allow that",
+                          column->shape[COPY_TO]->declared,
+                          column->shape[side]->name);
 }
 
 uint64_t copy_value_hash(const struct copy_column *column,

@@ -235,6 +235,38 @@ dialect.each(function(database)
       assert.is_true(app:json("copy", "--to", target.url, "--round").repeated)
     end)
 
+    it("respells and shortens times on request, as the server does #wide", function()
+      local mysql = database.name == "mysql"
+      local times = { "09:30", "9:5:7", "09:30:00", "09:30:00.50", "23:59:59.996", "09:30:00.1234567",
+        "2025-03-01 09:30:00", unpack(mysql and { "-100:30" } or { "9:30 PM", "09:30Z", "09:30:00-02:30" }) }
+      local ddl = ("CREATE TABLE slots (id INTEGER PRIMARY KEY, plain TIME, short TIME(2), fine %s, day DATE, at %s)")
+        :format(mysql and "TIME(6)" or "TIMETZ", mysql and "DATETIME" or "TIMESTAMP")
+      local function fill(db)
+        db:execute(ddl)
+        for id, time in ipairs(times) do
+          db:execute(("INSERT INTO slots VALUES (%d, '%s', '%s', '%s', '%s', '2025-03-01 09:30')")
+            :format(id, time, time, time, id == 1 and "2025-3-1" or "2025-03-01 09:30"))
+        end
+        return db
+      end
+      local function rows(db)
+        return db:query "SELECT concat_ws(' ', id, plain, short, fine, day, at) AS r FROM slots ORDER BY id"
+      end
+      start(dialect.sqlite())
+      fill(app.db)
+      local target, native = empty(database), fill(empty(database))
+      target:execute(ddl)
+      assert.matches("id = 1.*respell the value of column", app:fails(1, "copy", "--to", target.url))
+      local predicted = app:json("copy", "--to", target.url, "--dry-run", "--round").rounded
+      assert.same({ table = "slots", column = "short", values = #times - 2 }, predicted[2])
+      assert.same({ table = "slots", column = "day", values = 1 }, predicted[4])
+      app.db:execute "INSERT INTO slots (id, plain) VALUES (99, 'noon')"
+      assert.matches("id = 99.*does not fit", app:fails(1, "copy", "--to", target.url, "--dry-run", "--round"))
+      app.db:execute "DELETE FROM slots WHERE id = 99"
+      assert.same(predicted, app:json("copy", "--to", target.url, "--round").rounded)
+      assert.same({ #times, rows(native) }, { #rows(target), rows(target) })
+    end)
+
     if database.name == "mysql" then
       it("keeps hosts away if it ends while it creates the tables #wide", function()
         start(dialect.sqlite())
