@@ -27,24 +27,13 @@ static enum status refuse_unknown(const struct query_declaration *query,
                     near != NULL ? near : "", near != NULL ? "'?" : "");
 }
 
-static size_t significant_digits(struct text decimal)
-{
-    size_t seen = 0, count = 0;
-
-    for (const char *at = decimal.data; at < text_end(decimal); at++)
-        if (*at >= '1' && *at <= '9')
-            count = ++seen;
-        else if (*at == '0' && seen > 0)
-            seen++;
-    return count;
-}
-
 static enum status bind_one(const struct query_declaration *query,
                             const struct declaration_field *field,
                             struct text text, struct arena *arena,
                             struct db_value *value, struct diag *diag)
 {
     char uuid[UUID_TEXT_LEN + 1];
+    struct exact_digits digits;
 
     *value = db_null();
     if (text.data == NULL)
@@ -60,14 +49,14 @@ static enum status bind_one(const struct query_declaration *query,
     if (value->type == DB_UUID) {
         uuid_format(&value->as.uuid, uuid);
         *value = db_text_value(arena_copy(arena, text_of(uuid)));
-    } else if (value->type == DB_DECIMAL && query->lacks_decimals) {
-        if (query->is_shared && query->stored_scale > 0 &&
-            significant_digits(value->as.text) > EXACT_DIGITS)
-            return diag_set(diag, STATUS_USAGE,
-                            "query '%s': '%s' has more than %d digits, which "
-                            "this database cannot compute with",
-                            query->name, field->name, EXACT_DIGITS);
-        *value = db_number(strtod(arena_string(arena, value->as.text), NULL));
+    } else if (value->type == DB_DECIMAL && query->lacks_decimals &&
+               query->is_shared && query->stored_scale > 0 &&
+               exact_scan(value->as.text, &digits) &&
+               digits.count > EXACT_DIGITS) {
+        return diag_set(diag, STATUS_USAGE,
+                        "query '%s': '%s' has more than %d digits, which "
+                        "this database cannot compute with",
+                        query->name, field->name, EXACT_DIGITS);
     }
     return STATUS_OK;
 }
@@ -102,25 +91,25 @@ enum status query_bind(const struct query_declaration *query,
     return status;
 }
 
-static enum status read_rows(const struct query_declaration *query,
+static enum status read_rows(struct query_columns *columns,
                              struct db_rows *rows, struct arena *arena,
                              struct query_result *result, struct diag *diag)
 {
+    const struct query_declaration *query = columns->query;
     struct arena scratch = ARENA_EMPTY;
-    struct query_columns columns;
     bool more;
     enum status status = db_next(rows, &more, diag);
 
     /* A streamed result has no columns before its first row. */
     if (status == STATUS_OK && more)
-        status = query_row_match(query, rows, arena, &columns, diag);
+        status = query_row_match(columns, rows, arena, diag);
     while (status == STATUS_OK && more) {
         result->truncated = result->count == query->max_rows ||
                             result->rows.len >= SIZE(READ_PAGE_BYTES);
         if (result->truncated)
             break;
         buffer_append_string(&result->rows, result->count++ > 0 ? ",\n" : "");
-        status = query_row_write(&columns, rows, &scratch, &result->rows, diag);
+        status = query_row_write(columns, rows, &scratch, &result->rows, diag);
         arena_reset(&scratch);
         if (status == STATUS_OK)
             status = db_next(rows, &more, diag);
@@ -129,29 +118,50 @@ static enum status read_rows(const struct query_declaration *query,
     return result->truncated ? db_rows_stop(rows, diag) : status;
 }
 
+/* A large amount is right unless a number has lost digits on the way. */
+static enum status check_losses(struct db *db,
+                                const struct query_columns *columns,
+                                int64_t before, struct diag *diag)
+{
+    int64_t losses;
+    const enum status status = exact_losses(db, &losses, diag);
+
+    return status == STATUS_OK &&
+                   (losses > before || columns->adapted->has_long_number)
+               ? query_row_too_long(columns->large, diag)
+               : status;
+}
+
 static enum status run_once(struct db *db,
                             const struct query_declaration *query,
                             struct query_params params, int64_t time_limit_us,
                             struct query_result *result, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct query_columns columns;
+    struct query_adapted adapted = {.sql = params.sql};
+    struct query_columns columns = {.query = query, .adapted = &adapted};
     struct db_rows *rows = NULL;
+    int64_t losses = 0;
     enum status status = db_begin_read(db, diag);
 
     if (status == STATUS_OK && query->lacks_decimals)
-        status = query_decimal_adapt(db, query, &arena, &params.sql, diag);
-    params.sql.large = result != NULL;
+        status = query_decimal_adapt(db, query, params.values, &arena, &adapted,
+                                     diag);
+    if (status == STATUS_OK && query->lacks_decimals)
+        status = exact_losses(db, &losses, diag);
+    adapted.sql.large = result != NULL;
     db_deadline(db, clock_monotonic() + time_limit_us);
     if (status == STATUS_OK)
         status = db_query(db,
-                          DB_BIND_N(&params.sql, params.values, params.count),
+                          DB_BIND_N(&adapted.sql, params.values, params.count),
                           &rows, diag);
     if (status == STATUS_OK)
         status = result != NULL
-                     ? read_rows(query, rows, &arena, result, diag)
-                     : query_row_match(query, rows, &arena, &columns, diag);
+                     ? read_rows(&columns, rows, &arena, result, diag)
+                     : query_row_match(&columns, rows, &arena, diag);
     db_rows_close(rows);
+    if (status == STATUS_OK && columns.large != NULL)
+        status = check_losses(db, &columns, losses, diag);
     db_deadline(db, 0);
     db_rollback(db);
     arena_free(&arena);

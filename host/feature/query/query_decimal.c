@@ -2,21 +2,29 @@
 
 #include "driver/db/exact.h"
 #include "driver/db/shape.h"
-#include "feature/query/query_exact.h"
 #include "feature/query/query_probe.h"
-#include "feature/query/query_types.h"
-#include "script/value/sql_names.h"
+#include "feature/query/query_walk.h"
 
 #include <stdlib.h>
 #include <strings.h>
 
-struct adapter {
+#define INTEGER_DIGITS 18
+
+struct table {
+    struct table *next;
+    const char *name;
+    struct query_column *columns;
+    size_t count;
+};
+
+struct tables {
     struct db *db;
     const struct query_declaration *query;
-    struct query_types types;
-    struct query_text text;
-    struct buffer tables;
-    bool divides;
+    struct arena *arena;
+    struct table *first;
+    bool has_other; /* one that no consumer declares, such as a view */
+    enum status status;
+    struct diag *diag;
 };
 
 bool query_decimal_is_fraction(const struct declaration_field *field)
@@ -50,14 +58,6 @@ int query_decimal_scale(const struct query_declaration *query,
     return 0;
 }
 
-static bool has_token(const struct query_text *text, const char *words)
-{
-    for (size_t i = 0; i < text->count; i++)
-        if (query_text_is(text, i, words))
-            return true;
-    return false;
-}
-
 static bool declares_decimal(const struct declaration_field *fields,
                              size_t count)
 {
@@ -75,129 +75,191 @@ static bool has_decimals(const struct query_declaration *query)
            declares_decimal(query->args, query->nargs);
 }
 
-/* A decimal without places is stored as an integer, and so is 5.00 in a
- * handler's DECIMAL(12, 2) column. A division would drop the fraction. */
-static bool is_divided(const struct adapter *a,
-                       const struct db_shape_column *column)
+int query_decimal_units(const struct query_adapted *adapted, size_t column)
 {
-    const char *comma = strchr(column->declared, ',');
-
-    return a->divides &&
-           (column->kind == DB_KIND_DECIMAL ||
-            (column->kind == DB_KIND_OTHER && comma != NULL &&
-             strtol(comma + 1, NULL, 10) > 0)) &&
-           sql_names_has(a->query->sql.text, db_dialect(a->db), column->name) &&
-           query_types_divides(&a->types, &a->text, column->name);
+    return column < adapted->ncolumns ? adapted->units[column] : 0;
 }
 
-/* Returns whether the column is converted. The cast makes a comparison with a
- * string numeric. */
-static bool print_column(const struct adapter *a, const char *table,
-                         const struct db_shape_column *column,
-                         struct buffer *out)
+/* --- tables --------------------------------------------------------------- */
+
+bool query_decimal_names(const struct query_declaration *query,
+                         const char *name)
 {
-    /* The table keeps its former scale until a deployment has changed it. */
-    const int scale = column->kind == DB_KIND_DECIMAL ? column->scale
-                      : column->kind == DB_KIND_INTEGER
-                          ? query_decimal_scale(a->query, table, column->name)
-                          : 0;
-    const bool converts = scale > 0 || is_divided(a, column);
-
-    if (converts && column->kind != DB_KIND_OTHER)
-        buffer_printf(out, "CAST(" EXACT_READ "(\"%s\", %d) AS REAL) AS ",
-                      column->name, scale);
-    else if (converts)
-        buffer_printf(out, "CAST(\"%s\" AS REAL) AS ", column->name);
-    db_print_name(a->db, column->name, out);
-    return converts;
-}
-
-/* A name with its schema would bypass the common table expression. */
-static void drop_schema(struct query_text *text, const char *table)
-{
-    for (size_t i = 2; i < text->count; i++)
-        if (query_text_names(text, i, table) &&
-            query_text_is(text, i - 1, ".") &&
-            query_text_names(text, i - 2, "main"))
-            query_text_drop(text, i - 2, i);
-}
-
-static void add_table(struct adapter *a, const char *table,
-                      const struct db_shape *shape)
-{
-    struct buffer columns = BUFFER_EMPTY;
-    bool converts = false;
-
-    for (size_t i = 0; i < shape->ncolumns; i++) {
-        buffer_append_string(&columns, i > 0 ? ", " : "");
-        converts |= print_column(a, table, &shape->columns[i], &columns);
-    }
-    if (converts) {
-        buffer_printf(
-            &a->tables,
-            "%s\"%s\" AS NOT MATERIALIZED (SELECT %s%s FROM main.\"%s\") ",
-            a->tables.len > 0 ? ", " : "", table, columns.data,
-            has_token(&a->text, "rowid") ? ", rowid AS rowid" : "", table);
-        drop_schema(&a->text, table);
-    }
-    buffer_free(&columns);
-}
-
-static void insert_tables(struct adapter *a)
-{
-    const bool has_list = query_text_is(&a->text, 0, "with");
-    const size_t at = !has_list                                 ? 0
-                      : query_text_is(&a->text, 1, "recursive") ? 2
-                                                                : 1;
-
-    if (has_list)
-        buffer_append_string(&a->tables, ", ");
-    else
-        query_text_insert(&a->text, at, "WITH");
-    query_text_insert(&a->text, at, a->tables.data);
-}
-
-static void convert_tables(struct adapter *a, struct arena *arena,
-                           struct db_sql *sql)
-{
-    const struct query_declaration *query = a->query;
-
-    a->text = query_text_read(a->db, sql->text, arena);
-    /* INDEXED BY and these names of the row id need the table itself. */
-    a->divides = has_token(&a->text, "/") &&
-                 !has_token(&a->text, "indexed oid _rowid_");
     for (size_t i = 0; i < query->ntables; i++)
-        if (a->divides ||
-            (query->tables[i].is_keyed && query->stored_scale > 0))
-            add_table(a, query->tables[i].name, &a->types.shapes[i]);
-    if (a->tables.len > 0) {
-        insert_tables(a);
-        *sql = query_text_write(&a->text);
+        if (strcasecmp(query->tables[i].name, name) == 0)
+            return true;
+    return false;
+}
+
+/* A type that is none of SQLite's own, or text with a collation. */
+static void type_other(const char *declared, struct query_column *column)
+{
+    const char *comma = strchr(declared, ',');
+
+    if (strstr(declared, " COLLATE ") != NULL) {
+        column->kind = QUERY_ANY;
+        column->form = QUERY_TEXT;
+    } else if (*declared == '\0' || strcasecmp(declared, "any") == 0) {
+        column->kind = QUERY_ANY;
+    } else if (comma != NULL || strcasestr(declared, "dec") != NULL ||
+               strcasestr(declared, "num") != NULL ||
+               strcasestr(declared, "money") != NULL) {
+        column->kind = QUERY_DECIMAL;
+        column->scale = comma != NULL ? (int)strtol(comma + 1, NULL, 10)
+                        : strchr(declared, '(') != NULL ? 0
+                                                        : QUERY_SCALE_ANY;
+        if (column->scale > EXACT_PARSED_PLACES)
+            column->form = QUERY_PARSED;
     }
-    buffer_free(&a->tables);
+}
+
+static struct query_column type_of(const struct query_declaration *query,
+                                   const char *table,
+                                   const struct db_shape_column *stored)
+{
+    struct query_column column = {.name = stored->name, .kind = QUERY_PLAIN};
+
+    if (stored->kind == DB_KIND_DOUBLE) {
+        column.kind = QUERY_DOUBLE;
+    } else if (stored->kind == DB_KIND_DOCUMENT) {
+        column.kind = QUERY_ANY;
+        column.form = QUERY_TEXT;
+    } else if (stored->kind == DB_KIND_OTHER) {
+        type_other(stored->declared, &column);
+    } else if (query->is_shared && query_decimal_names(query, table)) {
+        /* The table keeps its former scale until a deployment has changed it.
+         */
+        column.scale = stored->kind == DB_KIND_DECIMAL ? stored->scale
+                       : stored->kind == DB_KIND_INTEGER
+                           ? query_decimal_scale(query, table, stored->name)
+                           : 0;
+        if (column.scale > 0 || stored->kind == DB_KIND_DECIMAL)
+            column.kind = QUERY_DECIMAL;
+        if (column.scale > 0)
+            column.form = QUERY_UNITS;
+    }
+    return column;
+}
+
+static struct table *describe(struct tables *all, const char *name)
+{
+    struct table *table = arena_alloc(all->arena, sizeof(*table));
+    struct db_shape shape;
+    bool exists = false;
+
+    if (all->status == STATUS_OK)
+        all->status = db_describe_table(all->db, name, all->arena, &shape,
+                                        &exists, all->diag);
+    *table = (struct table){.next = all->first, .name = name};
+    if (all->status == STATUS_OK && exists)
+        table->count = shape.ncolumns;
+    table->columns = arena_alloc(all->arena,
+                                 (table->count + 1) * sizeof(*table->columns));
+    for (size_t i = 0; i < table->count; i++)
+        table->columns[i] = type_of(all->query, name, &shape.columns[i]);
+    all->has_other |= !query_decimal_names(all->query, name);
+    return all->first = table;
+}
+
+static struct query_column *columns_of(void *arg, const char *name,
+                                       size_t *count)
+{
+    struct tables *all = arg;
+    struct table *table = all->first;
+
+    while (table != NULL && strcasecmp(table->name, name) != 0)
+        table = table->next;
+    if (table == NULL)
+        table = describe(all, name);
+    *count = table->count;
+    return table->columns;
+}
+
+/* --- the statement -------------------------------------------------------- */
+
+/* SQLite's own message is better, if it has one. */
+static enum status refuse(struct db *db, const struct db_sql *sql,
+                          const struct query_walk *walk,
+                          const struct db_value *values, struct diag *diag)
+{
+    struct db_rows *rows;
+    const enum status status = db_query(
+        db, DB_BIND_N(sql, values, walk->query->nplaces), &rows, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    db_rows_close(rows);
+    return diag_set(diag, STATUS_PERMANENT,
+                    "cannot adapt the statement to this database's decimals "
+                    "near '%.40s'; write that part in standard SQL",
+                    walk->stop->text.data);
+}
+
+static bool is_spelled(const struct query_text *text, size_t place)
+{
+    for (size_t i = 0; i < text->count; i++)
+        if (text->tokens[i].is_spelled &&
+            strtoul(text->tokens[i].text.data + 1, NULL, 10) == place + 1)
+            return true;
+    return false;
+}
+
+static void bind_decimals(const struct query_walk *walk,
+                          struct db_value *values,
+                          struct query_adapted *adapted)
+{
+    for (size_t i = 0; i < walk->query->nplaces; i++) {
+        struct exact_digits digits;
+        const char *number;
+
+        if (values[i].type != DB_DECIMAL)
+            continue;
+        number = arena_string(walk->editor.text.arena, values[i].as.text);
+        values[i] = db_string(number);
+        if (is_spelled(&walk->editor.text, i))
+            continue;
+        values[i] = db_number(strtod(number, NULL));
+        if (!exact_scan(text_of(number), &digits) ||
+            digits.count <= EXACT_DIGITS)
+            continue;
+        /* An integer keeps the digits of a long reference. */
+        if (digits.count <= digits.point && digits.point <= INTEGER_DIGITS)
+            values[i] = db_integer(strtoll(number, NULL, 10));
+        else
+            adapted->has_long_number = true;
+    }
 }
 
 enum status query_decimal_adapt(struct db *db,
                                 const struct query_declaration *query,
-                                struct arena *arena, struct db_sql *sql,
+                                struct db_value *values, struct arena *arena,
+                                struct query_adapted *adapted,
                                 struct diag *diag)
 {
-    struct adapter a = {.db = db, .query = query, .types.query = query};
-    enum status status;
+    struct tables tables = {db, query, arena, .diag = diag};
+    struct query_walk walk = {
+        .query = query, .table = columns_of, .table_arg = &tables};
+    struct query_list result;
 
     if (!has_decimals(query))
         return STATUS_OK;
-    status = query_types_load(&a.types, db, arena, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (query->is_shared)
-        convert_tables(&a, arena, sql);
-    status = query_probe_units(db, query, sql->text, diag);
-    a.text = query_text_read(db, sql->text, arena);
-    query_types_mark(&a.types, &a.text);
-    query_exact_sums(&a.text);
-    if (query->is_shared)
-        query_exact_arithmetic(&a.text);
-    *sql = query_text_write(&a.text);
-    return status;
+    walk.editor.text = query_text_read(db_dialect(db), adapted->sql.text,
+                                       arena);
+    result = query_walk(&walk);
+    adapted->has_long_number = walk.has_long_number;
+    bind_decimals(&walk, values, adapted);
+    if (tables.status != STATUS_OK)
+        return tables.status;
+    if (walk.stop != NULL)
+        return refuse(db, &adapted->sql, &walk, values, diag);
+    adapted->sql = query_text_write(&walk.editor.text);
+    adapted->ncolumns = result.count;
+    adapted->units = arena_alloc(arena, (result.count + 1) * sizeof(int));
+    for (size_t i = 0; i < result.count; i++)
+        adapted->units[i] = result.items[i].form == QUERY_UNITS
+                                ? result.items[i].scale
+                                : 0;
+    return query->is_shared && !tables.has_other
+               ? STATUS_OK
+               : query_probe_units(db, query, adapted, diag);
 }

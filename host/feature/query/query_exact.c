@@ -1,105 +1,276 @@
 #include "feature/query/query_exact.h"
 
 #include "driver/db/exact.h"
-#include "feature/query/query_types.h"
+#include "feature/query/query_compare.h"
 
-#include <stdio.h>
+#include <stdlib.h>
 
-#define PRODUCT "* / %"
+#define PICK_FIRST "min max first_value last_value nth_value likely unlikely"
+#define KEEP_KIND  "abs ceil ceiling floor trunc mod total"
+#define JSON_LISTS "json json_array json_group_array"
 
-/* False for a call with doubles. A common table expression with a list of
- * columns starts like a call. */
-static bool calls(const struct query_text *text, size_t at, const char *name)
+static bool is(const struct query_editor *editor,
+               const struct query_token *token, const char *words)
 {
-    const size_t end = text->tokens[at + 1].end;
-
-    return !text->tokens[at].is_double && query_text_is(text, at, name) &&
-           query_text_is(text, at + 1, "(") &&
-           !(query_text_is(text, end, "as") &&
-             query_text_is(text, end + 1, "( not materialized"));
+    return query_text_is(&editor->text, (size_t)(token - editor->text.tokens),
+                         words);
 }
 
-void query_exact_sums(struct query_text *text)
+/* A decimal field would refuse the error of a long sum of doubles. */
+static bool is_exact(const struct query_value *value)
 {
-    for (size_t i = 0; i < text->count; i++) {
-        if (calls(text, i, "sum"))
-            text->tokens[i].instead = EXACT_SUM;
-        else if (calls(text, i, "avg"))
-            text->tokens[i].instead = EXACT_AVG;
-    }
+    return value->kind == QUERY_DOUBLE
+               ? (value->first->uses & QUERY_FILLS_FRACTION) != 0
+               : value->kind >= QUERY_ANY;
 }
 
-/* Turns `a + b - c` into one call. Each argument is a chain of `tighter`. */
-static void replace_operators(struct query_text *text, size_t from, size_t to,
-                              const char *tighter)
+/* The exact functions read a text themselves. */
+static void take(struct query_editor *editor, struct query_value *result,
+                 struct query_value *operand)
 {
-    size_t count = 0;
-    char argument[8];
+    if (operand->form != QUERY_TEXT && result->kind != QUERY_DOUBLE)
+        query_value_number(editor, operand);
+    query_value_scale(editor, operand);
+    result->origin = query_value_join(editor, result->origin, operand->origin);
+}
 
-    if (query_types_has_double(text, from, to))
-        return;
-    for (size_t at = query_text_chain(text, from, tighter); at < to;
-         at = query_text_chain(text, at + 1, tighter)) {
-        if (count % EXACT_CALC_OPERATORS == 0) {
-            query_text_insert(text, from, EXACT_CALC "(");
-            text->tokens[(count == 0 ? to : at) - 1].closes++;
+/* --- operators ------------------------------------------------------------ */
+
+/* A text for SQLite alone keeps SQLite's rules, and never fails. Its amounts
+ * pass through EXACT_CALC only so that a loss of digits is counted. */
+static bool replaces(const struct query_editor *editor,
+                     const struct query_value *result, char sign)
+{
+    return is_exact(result) &&
+           (editor->is_shared ||
+            (sign != '%' && (result->first->uses & QUERY_FILLS_FRACTION)));
+}
+
+struct query_value query_exact_chain(struct query_editor *editor,
+                                     struct query_value *operands, size_t count)
+{
+    struct query_value result = {.first = operands->first,
+                                 .kind = operands->kind,
+                                 .scale = QUERY_SCALE_ANY,
+                                 .quotient = operands->quotient};
+    size_t open = 0; /* operators in the call that is not closed yet */
+
+    take(editor, &result, operands);
+    for (struct query_value *right = operands + 1; right < operands + count;
+         right++) {
+        struct query_token *token = right[-1].last + 1;
+        char sign = *token->text.data;
+        const char *suffix;
+
+        result.last = token - 1;
+        result.kind = right->kind > result.kind ? right->kind : result.kind;
+        take(editor, &result, right);
+        suffix = query_value_site(editor, &result);
+        if (open == EXACT_CALC_OPERATORS ||
+            (open > 0 && !replaces(editor, &result, sign))) {
+            query_value_wrap(editor, &result, "", ")");
+            open = 0;
         }
-        count++;
-        (void)snprintf(argument, sizeof(argument), ",'%c',",
-                       *text->tokens[at].text.data);
-        text->tokens[at].instead = arena_string(text->arena, text_of(argument));
+        if (sign != '+' && sign != '-')
+            result.quotient = NULL;
+        else if (right->kind > QUERY_PLAIN)
+            result.quotient = right->quotient;
+        if (!replaces(editor, &result, sign))
+            continue;
+        if (open++ == 0)
+            query_value_wrap(
+                editor, &result,
+                query_text_print(&editor->text, " " EXACT_CALC "%s(",
+                                 editor->is_shared ? suffix : EXACT_LENIENT),
+                "");
+        if (sign == '/' && editor->is_shared && result.kind == QUERY_DECIMAL) {
+            sign = EXACT_QUOTIENT;
+            result.quotient = token;
+        }
+        token->instead = query_text_print(&editor->text, ",'%c',", sign);
+    }
+    result.last = operands[count - 1].last;
+    if (open > 0)
+        query_value_wrap(editor, &result, "", ")");
+    return result;
+}
+
+void query_exact_truncate(const struct query_value *value)
+{
+    if (value->quotient != NULL && value->quotient->instead != NULL &&
+        *value->quotient->instead == ',')
+        value->quotient->instead = ",'/',";
+}
+
+/* --- calls ---------------------------------------------------------------- */
+
+/* Leaves the arguments before `skipped` and after it as the alternatives. */
+static struct query_value merge(struct query_editor *editor,
+                                struct query_value *args, size_t count,
+                                size_t skipped, bool are_compared)
+{
+    struct query_value **list = arena_alloc(editor->text.arena,
+                                            count * sizeof(void *));
+    size_t kept = 0;
+
+    for (size_t i = 0; i < count; i++)
+        if (i != skipped)
+            list[kept++] = &args[i];
+    return query_value_merge(editor, list, kept, are_compared);
+}
+
+/* Returns whether the function's result is one of its arguments. */
+static bool picks(struct query_editor *editor, const struct query_token *name,
+                  struct query_value *args, size_t count,
+                  struct query_value *result)
+{
+    if (is(editor, name, "nullif")) {
+        for (size_t i = 0; i < count; i++)
+            query_value_scale(editor, &args[i]);
+        /* A widened or converted operand would become the result. */
+        args->role = QUERY_COMPUTED;
+        query_compare(editor, QUERY_SAME, args, count);
+        *result = merge(editor, args, 1, count, false);
+    } else if (is(editor, name, "min max")) {
+        *result = merge(editor, args, count, count, true);
+    } else if (is(editor, name, PICK_FIRST)) {
+        *result = merge(editor, args, 1, count, false);
+    } else if (is(editor, name, "coalesce ifnull iif lag lead")) {
+        *result = merge(editor, args, count,
+                        is(editor, name, "iif")        ? 0
+                        : is(editor, name, "lag lead") ? 1
+                                                       : count,
+                        false);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+static void total(struct query_editor *editor, struct query_value *call,
+                  struct query_value *arg)
+{
+    const bool is_sum = is(editor, call->first, "sum");
+    const char *suffix;
+
+    /* DISTINCT must take '7.0' and '7.00' for one amount. */
+    if (arg->form == QUERY_TEXT && is(editor, arg->first - 1, "distinct"))
+        query_value_collate(editor, arg);
+    if (is_sum && arg->form == QUERY_UNITS) {
+        call->form = QUERY_UNITS;
+        call->origin = arg->origin;
+    } else {
+        take(editor, call, arg);
+    }
+    suffix = query_value_site(editor, call);
+    if (is_exact(call))
+        call->first->instead = is_sum ? query_text_print(&editor->text,
+                                                         EXACT_SUM "%s", suffix)
+                                      : EXACT_AVG;
+    if (!is_sum) {
+        call->kind = call->kind == QUERY_DOUBLE ? QUERY_DOUBLE : QUERY_DECIMAL;
+        call->scale = QUERY_SCALE_ANY;
     }
 }
 
-static void replace_chain(struct query_text *text, size_t from, size_t to)
+static void round_to(struct query_editor *editor, struct query_value *call,
+                     struct query_value *args, size_t count)
 {
-    replace_operators(text, from, to, PRODUCT);
-    while (from < to) {
-        const size_t end = query_text_chain(text, from, PRODUCT);
-
-        replace_operators(text, from, end, "");
-        from = end + 1;
-    }
+    if (count > 1 && call->kind < QUERY_DECIMAL)
+        call->kind = QUERY_DECIMAL;
+    take(editor, call, args);
+    (void)query_value_site(editor, call);
+    call->scale = QUERY_SCALE_ANY;
+    if (editor->is_shared && is_exact(call))
+        call->first->instead = EXACT_ROUND;
+    else if (call->kind == QUERY_DECIMAL)
+        call->form = QUERY_PARSED; /* SQLite rounds by printing the number */
 }
 
-/* Does not enter the groups inside this one. */
-static void replace_in_group(struct query_text *text, size_t at, size_t to)
+/* Returns whether the function computes a number from its first argument. */
+static bool computes(struct query_editor *editor, struct query_value *call,
+                     struct query_value *args, size_t count)
 {
-    while (at < to) {
-        const size_t end = query_text_chain(text, at, QUERY_TEXT_OPERATORS);
-
-        /* A condition as an operand has its own precedence. */
-        if (!query_text_is(text, at - 1, "in isnull notnull") &&
-            !query_text_is(text, end, QUERY_TEXT_OPERATORS))
-            replace_chain(text, at, end);
-        /* The next word is no operand, even if it is not reserved. */
-        at = text->tokens[end].end;
+    if (!is(editor, call->first, "sum avg round " KEEP_KIND))
+        return false;
+    call->kind = args->kind;
+    call->scale = args->scale;
+    if (is(editor, call->first, "sum avg")) {
+        total(editor, call, args);
+    } else if (is(editor, call->first, "round")) {
+        round_to(editor, call, args, count);
+    } else {
+        if (args->form != QUERY_UNITS || !is(editor, call->first, "abs"))
+            query_value_number(editor, args);
+        call->form = args->form;
+        call->origin = args->origin;
     }
+    return true;
 }
 
-/* CAST(x AS DECIMAL(12, 2)) becomes round(x, 2). */
-static void replace_cast(struct query_text *text, size_t at)
+void query_exact_call(struct query_editor *editor, struct query_value *call,
+                      struct query_value *args, size_t count)
 {
-    const size_t end = text->tokens[at + 1].end, as = end - 8;
+    struct query_value picked;
 
-    if (end < at + 11 || !query_text_is(text, as, "as") ||
-        !query_text_is(text, as + 1, "decimal numeric") ||
-        !query_text_is(text, as + 4, ","))
+    call->kind = is(editor, call->first, "json_extract") ? QUERY_ANY
+                                                         : QUERY_PLAIN;
+    if (count == 0)
         return;
-    /* The outer cast makes a comparison with a string numeric. */
-    text->tokens[at + 1].instead = "(" EXACT_ROUND "(";
-    query_text_drop(text, as, as + 4);
-    text->tokens[end - 1].instead = " AS REAL)";
+    if (picks(editor, call->first, args, count, &picked)) {
+        picked.first = call->first;
+        picked.last = call->last;
+        *call = picked;
+    } else if (is(editor, call->first, "count")) {
+        if (args->form == QUERY_TEXT && is(editor, args->first - 1, "distinct"))
+            query_value_collate(editor, args);
+    } else if (computes(editor, call, args, count)) {
+        for (size_t i = 1; i < count; i++)
+            query_value_scale(editor, &args[i]);
+    } else {
+        for (size_t i = 0; i < count; i++) {
+            query_value_scale(editor, &args[i]);
+            if (is(editor, call->first, JSON_LISTS))
+                call->origin = query_value_join(editor, call->origin,
+                                                args[i].origin);
+        }
+    }
 }
 
-void query_exact_arithmetic(struct query_text *text)
+/* --- casts ---------------------------------------------------------------- */
+
+void query_exact_cast(struct query_editor *editor, struct query_value *cast,
+                      struct query_value *operand)
 {
-    replace_in_group(text, 0, text->count);
-    for (size_t i = 0; i < text->count; i++) {
-        replace_in_group(text, i + 1, text->tokens[i].end - 1);
-        if (calls(text, i, "round"))
-            text->tokens[i].instead = EXACT_ROUND;
-        else if (calls(text, i, "cast"))
-            replace_cast(text, i);
+    const struct query_token *type = operand->last + 2;
+
+    query_value_scale(editor, operand);
+    cast->kind = QUERY_PLAIN;
+    if (is(editor, type, "real float double")) {
+        cast->kind = QUERY_DOUBLE;
+        (void)query_value_site(editor, cast);
+        /* This changes no number, but counts a loss of digits. */
+        if (operand->kind != QUERY_DOUBLE && is_exact(cast))
+            query_value_wrap(editor, operand, " " EXACT_READ EXACT_LENIENT "(",
+                             ", 0)");
+    } else if (is(editor, type, "decimal numeric dec")) {
+        cast->kind = QUERY_DECIMAL;
+        cast->form = QUERY_PARSED;
+        cast->scale = QUERY_SCALE_ANY;
+    } else if (is(editor, type, "text char varchar character")) {
+        cast->kind = QUERY_ANY;
+        return;
+    }
+    if (cast->kind == QUERY_DECIMAL && editor->is_shared &&
+        is(editor, type + 1, "(")) {
+        cast->scale = is(editor, type + 3, ",")
+                          ? (int)strtol(type[4].text.data, NULL, 10)
+                          : 0;
+        cast->form = QUERY_NUMBER;
+        take(editor, cast, operand);
+        query_value_wrap(editor, operand, " " EXACT_CAST "(",
+                         query_text_print(&editor->text, ", %d)", cast->scale));
+    } else if (cast->kind != QUERY_PLAIN) {
+        cast->origin = query_value_join(editor, cast->origin, operand->origin);
     }
 }

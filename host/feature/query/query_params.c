@@ -45,7 +45,8 @@ struct query_params query_params_make(const struct db *db,
                                       bool share_untyped, struct arena *arena)
 {
     const enum sql_style style = sql_scan_syntax(db_dialect(db))->style;
-    struct query_text text = query_text_read(db, query->sql.text, arena);
+    struct query_text text = query_text_read(db_dialect(db), query->sql.text,
+                                             arena);
     size_t *numbers = arena_alloc_zero(arena,
                                        (query->nargs + 1) * sizeof(*numbers));
     struct query_params params = {

@@ -2,7 +2,6 @@
 
 #include "driver/db/exact.h"
 #include "driver/db/sql_scan.h"
-#include "feature/query/query_decimal.h"
 #include "feature/query/query_text.h"
 
 #include <strings.h>
@@ -20,6 +19,7 @@
 
 struct probe {
     const struct query_declaration *query;
+    const struct query_adapted *adapted; /* NULL: the text is as written */
     struct query_text text;
     /* The columns and subqueries whose unit the current expression has. */
     struct source {
@@ -163,9 +163,9 @@ static void follow(struct probe *p, size_t at, int depth)
     at += query_text_is(text, at, "distinct all");
     to = query_text_chain(text, at, QUERY_TEXT_OPERATORS);
     if (depth == DEPTH_MAX ||
-        query_text_is(
-            text, to,
-            "< > = ! & | is in not and or between like isnull notnull"))
+        query_text_is(text, to,
+                      "< <= > >= = == <> != << >> & | is in not and or between "
+                      "like isnull notnull"))
         return;
     for (size_t end; at < to; at = end + 1) {
         end = query_text_chain(text, at, "* / %");
@@ -203,12 +203,24 @@ static bool reduce_list(struct probe *p, size_t select, size_t turn)
     return more;
 }
 
-static enum status check_origin(const struct query_declaration *query,
+/* A text for all dialects has converted the tables that it names. Only its
+ * adapted form shows whether it also reads one of them through a view. */
+static bool is_converted(const struct probe *p, const char *table,
+                         size_t column)
+{
+    if (p->adapted != NULL)
+        return query_decimal_units(p->adapted, column) > 0;
+    return p->query->is_shared && query_decimal_names(p->query, table);
+}
+
+static enum status check_origin(const struct probe *p,
                                 const struct db_rows *rows, size_t column,
                                 struct diag *diag)
 {
+    const struct query_declaration *query = p->query;
     const char *table, *name, *field = db_column_name(rows, column);
-    const int scale = exact_origin(rows, column, &table, &name)
+    const int scale = exact_origin(rows, column, &table, &name) &&
+                              !is_converted(p, table, column)
                           ? query_decimal_scale(query, table, name)
                           : 0;
 
@@ -240,22 +252,27 @@ static enum status try_reduced(struct db *db, struct probe *p,
     if (prepare(db, &p->text, &rows, diag) != STATUS_OK)
         return db_rollback_to(db, diag);
     for (size_t i = 0; status == STATUS_OK && i < db_columns(rows); i++)
-        status = check_origin(p->query, rows, i, diag);
+        status = check_origin(p, rows, i, diag);
     db_rows_close(rows);
     return status == STATUS_OK ? db_release(db, diag) : status;
 }
 
-enum status query_probe_units(struct db *db,
-                              const struct query_declaration *query,
-                              struct text sql, struct diag *diag)
+static enum status probe_units(struct db *db,
+                               const struct query_declaration *query,
+                               const struct query_adapted *adapted,
+                               struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     bool more = query_decimal_any(query->fields, query->nfields);
     enum status status = STATUS_OK;
 
     for (size_t turn = 0; status == STATUS_OK && more; turn++) {
-        struct probe p = {.query = query,
-                          .text = query_text_read(db, sql, &arena)};
+        struct probe p = {
+            .query = query,
+            .adapted = adapted,
+            .text = query_text_read(
+                db_dialect(db),
+                adapted != NULL ? adapted->sql.text : query->sql.text, &arena)};
 
         more = false;
         for (size_t i = 0; i < p.text.count; i++)
@@ -267,6 +284,18 @@ enum status query_probe_units(struct db *db,
     return status;
 }
 
+enum status query_probe_units(struct db *db,
+                              const struct query_declaration *query,
+                              const struct query_adapted *adapted,
+                              struct diag *diag)
+{
+    const enum status status = probe_units(db, query, NULL, diag);
+
+    return status == STATUS_OK && query->is_shared
+               ? probe_units(db, query, adapted, diag)
+               : status;
+}
+
 /* --- quotes --------------------------------------------------------------- */
 
 enum status query_probe_quotes(struct db *db,
@@ -274,7 +303,8 @@ enum status query_probe_quotes(struct db *db,
                                struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct query_text text = query_text_read(db, query->sql.text, &arena);
+    struct query_text text = query_text_read(db_dialect(db), query->sql.text,
+                                             &arena);
     struct db_rows *rows = NULL;
     bool quotes = false;
     enum status status;

@@ -6,13 +6,14 @@
 #ifndef HOST_FEATURE_QUERY_QUERY_PROBE_H
 #define HOST_FEATURE_QUERY_QUERY_PROBE_H
 
-#include "model/query_declaration.h"
+#include "feature/query/query_decimal.h"
 
 /** PERMANENT if a decimal field gets a stored decimal undivided, so that 12.50
  * would become 1250.00. Call it in a transaction. */
 enum status query_probe_units(struct db *db,
                               const struct query_declaration *query,
-                              struct text sql, struct diag *diag) MUST_CHECK;
+                              const struct query_adapted *adapted,
+                              struct diag *diag) MUST_CHECK;
 
 /** For a statement that the database accepts: PERMANENT if it takes a word in
  * double quotes for a string, because no column has that name. */

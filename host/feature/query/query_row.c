@@ -6,23 +6,25 @@
 #include "model/field_value.h"
 #include "script/value/json_number.h"
 
+#include <inttypes.h>
 #include <math.h>
 #include <sodium.h>
 #include <stdlib.h>
 #include <strings.h>
 
 struct writer {
-    const struct query_declaration *query;
+    struct query_columns *columns;
     struct buffer *out, scratch;
     struct arena *arena;
     struct diag *diag;
 };
 
-enum status query_row_match(const struct query_declaration *query,
+enum status query_row_match(struct query_columns *columns,
                             const struct db_rows *rows, struct arena *arena,
-                            struct query_columns *columns, struct diag *diag)
+                            struct diag *diag)
 {
-    columns->query = query;
+    const struct query_declaration *query = columns->query;
+
     columns->count = db_columns(rows);
     columns->fields = arena_alloc_zero(arena,
                                        (columns->count + 1) * sizeof(void *));
@@ -104,24 +106,39 @@ static enum status write_scalar(struct writer *w,
     return STATUS_OK;
 }
 
+enum status query_row_too_long(const char *field, struct diag *diag)
+{
+    return diag_set(diag, STATUS_PERMANENT,
+                    "field '%s' has more than %d digits, which this database "
+                    "cannot compute with; round it, or use a server",
+                    field, EXACT_DIGITS);
+}
+
 /* A wider field than the stored decimals need only adds zeros. */
 static enum status write_fraction(struct writer *w,
                                   const struct declaration_field *field,
                                   struct text number)
 {
+    const struct query_declaration *query = w->columns->query;
     const struct text text = decimal_of(w, field, number);
     const double value = strtod(arena_string(w->arena, text), NULL);
-    const double places = fmin(field->scale, fmax(w->query->stored_scale, 2));
-    enum status status = write_scalar(w, field, text);
+    const double places = fmin(field->scale, fmax(query->stored_scale, 2));
+    const bool is_large = fabs(value) * pow(10, places) >= EXACT_UNITS;
+    enum status status;
 
-    if (status == STATUS_OK && w->query->lacks_decimals &&
-        (fabs(value) * pow(10, places) >= EXACT_UNITS || !exact_fits(value)))
-        return diag_set(
-            w->diag, STATUS_PERMANENT,
-            "field '%s' has more than %d digits, which this database cannot "
-            "compute with; round it, or use a server",
-            field->name, EXACT_DIGITS);
-    return status;
+    if (!query->lacks_decimals || !isfinite(value))
+        return write_scalar(w, field, text);
+    if (!exact_fits(value)) {
+        status = is_large ? STATUS_OK : write_scalar(w, field, text);
+        return status == STATUS_OK ? query_row_too_long(field->name, w->diag)
+                                   : status;
+    }
+    if (is_large)
+        w->columns->large = field->name;
+    buffer_clear(&w->scratch);
+    exact_print(value, &w->scratch);
+    return write_scalar(w, field,
+                        arena_copy(w->arena, buffer_text(&w->scratch)));
 }
 
 static enum status write_null(struct writer *w,
@@ -273,14 +290,47 @@ static struct text text_of_column(struct writer *w,
     return arena_copy(w->arena, buffer_text(&w->scratch));
 }
 
+/* Takes a count of 10^-scale. A sum beyond 64 bits is a double. */
+static enum status write_units(struct writer *w,
+                               const struct declaration_field *field,
+                               struct db_rows *rows, size_t column, int scale)
+{
+    const bool is_whole = db_column_type(rows, column) == DB_INT64;
+    struct text number;
+    int64_t units;
+
+    buffer_clear(&w->scratch);
+    if (!is_whole) {
+        exact_print(db_get_double(rows, column) / pow(10, scale), &w->scratch);
+        return write_fraction(w, field,
+                              arena_copy(w->arena, buffer_text(&w->scratch)));
+    }
+    for (units = db_get_int64(rows, column); scale > 0 && units % 10 == 0;
+         scale--)
+        units /= 10;
+    buffer_printf(&w->scratch, "%0*" PRId64, scale + 1 + (units < 0), units);
+    number = buffer_text(&w->scratch);
+    if (scale > 0) {
+        buffer_append_char(&w->scratch, '.');
+        memmove(w->scratch.data + number.len - scale + 1,
+                w->scratch.data + number.len - scale, (size_t)scale);
+        w->scratch.data[number.len - (size_t)scale] = '.';
+    }
+    return write_scalar(w, field,
+                        arena_copy(w->arena, buffer_text(&w->scratch)));
+}
+
 static enum status write_column(struct writer *w,
                                 const struct declaration_field *field,
                                 struct db_rows *rows, size_t column)
 {
+    const int scale = query_decimal_units(w->columns->adapted, column);
     struct text text;
 
     if (db_is_null(rows, column))
         return write_null(w, field, false);
+    if (scale > 0)
+        return write_units(w, field, rows, column, scale);
     text = text_of_column(w, field, rows, column);
     if (field->type == FIELD_DECIMAL &&
         db_column_type(rows, column) == DB_DOUBLE)
@@ -294,12 +344,12 @@ static enum status write_column(struct writer *w,
     return write_json(w, field, json_first(text));
 }
 
-enum status query_row_write(const struct query_columns *columns,
-                            struct db_rows *rows, struct arena *arena,
-                            struct buffer *out, struct diag *diag)
+enum status query_row_write(struct query_columns *columns, struct db_rows *rows,
+                            struct arena *arena, struct buffer *out,
+                            struct diag *diag)
 {
     struct writer w = {
-        .query = columns->query, .out = out, .arena = arena, .diag = diag};
+        .columns = columns, .out = out, .arena = arena, .diag = diag};
     bool first = true;
     enum status status = STATUS_OK;
 

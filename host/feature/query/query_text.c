@@ -66,10 +66,16 @@ static size_t joined_length(const char *at)
 {
     char *end;
 
+    if (*at == '\0')
+        return 0;
     if (*at == '?' || *at == '$')
         return 1 + strspn(at + 1, "0123456789");
     if (strncmp(at, "||", 2) == 0 || strncmp(at, "->", 2) == 0)
         return at[2] == '>' ? 3 : 2;
+    if ((strchr("<>=!", *at) != NULL && at[1] == '=') ||
+        (strchr("<>", *at) != NULL && at[1] == '>') ||
+        strncmp(at, "<<", 2) == 0)
+        return 2;
     if (strncasecmp(at, "x'", 2) == 0 && strchr(at + 2, '\'') != NULL)
         return 3 + strcspn(at + 2, "'");
     if (!isdigit((unsigned char)at[*at == '.']))
@@ -101,7 +107,7 @@ static void find_groups(struct query_text *text)
     }
 }
 
-struct query_text query_text_read(const struct db *db, struct text sql,
+struct query_text query_text_read(const char *dialect, struct text sql,
                                   struct arena *arena)
 {
     struct query_text text = {.arena = arena};
@@ -113,7 +119,7 @@ struct query_text query_text_read(const struct db *db, struct text sql,
                                  sizeof(*text.tokens));
         text.tokens[text.count] = (struct query_token){.text = {end, 0},
                                                        .end = text.count};
-        if (!sql_scan_next(&rest, db_dialect(db), &token))
+        if (!sql_scan_next(&rest, dialect, &token))
             break;
         if (joined_length(token.data) > token.len)
             token.len = joined_length(token.data);
@@ -124,24 +130,37 @@ struct query_text query_text_read(const struct db *db, struct text sql,
     return text;
 }
 
-struct db_sql query_text_write(const struct query_text *text)
+static const char *keep(const struct query_text *text, struct buffer *out)
+{
+    const char *kept = arena_string(text->arena, buffer_text(out));
+
+    buffer_free(out);
+    return kept;
+}
+
+const char *query_text_part(const struct query_text *text,
+                            const struct query_token *first,
+                            const struct query_token *last)
 {
     struct buffer out = BUFFER_EMPTY;
-    struct text written;
 
-    for (const struct query_token *t = text->tokens;
-         t < text->tokens + text->count; t++) {
-        buffer_append_string(&out, t->before != NULL ? t->before : "");
+    for (const struct query_token *t = first; t <= last; t++) {
+        if (t > first)
+            buffer_append(&out, text_end(t[-1].text),
+                          (size_t)(t->text.data - text_end(t[-1].text)));
+        buffer_append_text(&out, text_of(t->before));
         buffer_append_text(&out,
                            t->instead != NULL ? text_of(t->instead) : t->text);
-        for (size_t i = 0; i < t->closes; i++)
-            buffer_append_char(&out, ')');
-        buffer_append(&out, text_end(t->text),
-                      (size_t)(t[1].text.data - text_end(t->text)));
+        buffer_append_text(&out, text_of(t->after));
     }
-    written = arena_copy(text->arena, buffer_text(&out));
-    buffer_free(&out);
-    return db_sql_make(written, DB_SCRIPT_READ);
+    return keep(text, &out);
+}
+
+struct db_sql query_text_write(const struct query_text *text)
+{
+    return db_sql_make(text_of(query_text_part(text, text->tokens,
+                                               text->tokens + text->count)),
+                       DB_SCRIPT_READ);
 }
 
 /* Skips a group, a literal, a column or a call. */
@@ -185,15 +204,81 @@ size_t query_text_chain(const struct query_text *text, size_t at,
     return end;
 }
 
-void query_text_insert(struct query_text *text, size_t at, const char *words)
+const char *query_text_name(const struct query_text *text, size_t at)
 {
-    struct query_token *token = &text->tokens[at];
+    const struct text token = text->tokens[at].text;
     struct buffer out = BUFFER_EMPTY;
 
-    buffer_printf(&out, "%s %s", token->before != NULL ? token->before : "",
-                  words);
-    token->before = arena_string(text->arena, buffer_text(&out));
-    buffer_free(&out);
+    if (!is_quoted(token))
+        return arena_string(text->arena, token);
+    for (size_t i = 1; i + 1 < token.len; i++) {
+        buffer_append_char(&out, token.data[i]);
+        i += token.data[i] == token.data[token.len - 1];
+    }
+    return keep(text, &out);
+}
+
+const char *query_text_quote(const struct query_text *text, struct text name)
+{
+    struct buffer out = BUFFER_EMPTY;
+
+    /* SQLite would take an unknown name in double quotes for a string. */
+    buffer_append_char(&out, '`');
+    for (size_t i = 0; i < name.len; i++) {
+        buffer_append_char(&out, name.data[i]);
+        buffer_append_string(&out, name.data[i] == '`' ? "`" : "");
+    }
+    buffer_append_char(&out, '`');
+    return keep(text, &out);
+}
+
+const char *query_text_print(const struct query_text *text, const char *format,
+                             ...)
+{
+    struct buffer out = BUFFER_EMPTY;
+    va_list args;
+
+    va_start(args, format);
+    buffer_vprintf(&out, format, args);
+    va_end(args);
+    return keep(text, &out);
+}
+
+bool query_text_is_edited(const struct query_token *first,
+                          const struct query_token *last)
+{
+    for (const struct query_token *t = first; t <= last; t++)
+        if (t->before != NULL || t->instead != NULL || t->after != NULL)
+            return true;
+    return false;
+}
+
+void query_text_wrap(struct query_text *text, struct query_token *first,
+                     struct query_token *last, const char *before,
+                     const char *after)
+{
+    first->before = query_text_print(text, "%s" TEXT_FORMAT, before,
+                                     TEXT_ARGS(text_of(first->before)));
+    last->after = query_text_print(text, TEXT_FORMAT "%s",
+                                   TEXT_ARGS(text_of(last->after)), after);
+}
+
+void query_text_replace(struct query_token *first, struct query_token *last,
+                        const char *instead)
+{
+    for (struct query_token *t = first; t <= last; t++) {
+        t->before = t->after = NULL;
+        t->instead = t == first ? instead : "";
+    }
+}
+
+void query_text_undo(struct query_text *text)
+{
+    for (struct query_token *t = text->tokens; t <= text->tokens + text->count;
+         t++) {
+        t->before = t->instead = t->after = NULL;
+        t->is_spelled = false;
+    }
 }
 
 void query_text_drop(struct query_text *text, size_t from, size_t to)

@@ -23,7 +23,8 @@ local EVENTS = {
   { "15", "Made", { worth = "9999999999999.99", yen = "5" } },
   { "18", "Made", { worth = "1000000000000000.01", yen = "100000000000000002" } },
 }
-local ARGS = { least = "money", n = "t.integer { optional = true }", word = "t.text()", rate = "t.double()" }
+local ARGS = { least = "money", n = "t.integer { optional = true }", word = "t.text()", rate = "t.double()",
+  ref = "t.decimal(18, 0)" }
 
 -- A case has a statement with the column v, and its values or the text of its error. `type` is money by default.
 local function check(database, cases)
@@ -75,6 +76,12 @@ dialect.each(function(database)
     { "WITH o AS (SELECT * FROM orders) SELECT sum(net) AS v FROM o", { "66.90" } },
     { "SELECT sum(o1.net) AS v FROM " .. TIMES_19683 .. "fortunes", { "877861.80" } },
     { "SELECT worth - 9999999999999.98 AS v FROM fortunes WHERE read_model_id = '15'", { "0.01" } },
+    { "SELECT worth AS v FROM fortunes ORDER BY worth", { "9999999999999.99", "1000000000000000.01" } },
+    { "SELECT count(*) AS v FROM fortunes WHERE worth > 1000000000000000", { 1 }, type = INTEGER },
+    { "SELECT count(*) AS v FROM fortunes WHERE worth = 1000000000000000.01", { 1 }, type = INTEGER },
+    { "SELECT sum(worth) AS v FROM fortunes f, orders WHERE f.read_model_id = '15'", { "29999999999999.97" } },
+    { "SELECT yen AS v FROM fortunes WHERE yen = :ref", { "100000000000000002" }, type = WHOLE,
+      args = { ref = "100000000000000002" } },
     { "SELECT net" .. (" - tax"):rep(70) .. " AS v FROM orders WHERE n = 3", { "-6.30" } },
     { "SELECT " .. list .. "(net) AS v FROM orders WHERE n = 1", { { "4.50" } }, type = "t.list(money)" },
     { "SELECT " .. list .. "(net) AS v FROM orders WHERE n = 0", { {} }, type = "t.list(money)" },
@@ -128,10 +135,10 @@ dialect.only("sqlite", function(database)
     { "SELECT sum(kg * 3) AS v FROM " .. TIMES_19683 .. "parcels", { "17714.70" } },
     { "SELECT sum(yen) + 1 AS v FROM fortunes", { "100000000000000008" }, type = "t.decimal(18, 0)" },
     { "WITH x AS MATERIALIZED (SELECT CAST(1 AS DECIMAL(9, 2)) AS a) SELECT a / 2 AS v FROM x", { "0.50" } },
-    { "SELECT worth AS v FROM fortunes", LONG },
-    { "SELECT count(*) AS v FROM fortunes WHERE worth > 1000000000000000", LONG, type = INTEGER },
+    { "SELECT worth + 0 AS v FROM fortunes", LONG },
+    { "SELECT count(*) AS v FROM fortunes WHERE worth * 1 > 1000000000000000", LONG, type = INTEGER },
     { "SELECT worth + 0.02 - worth AS v FROM fortunes WHERE read_model_id = '15'", LONG },
-    { "SELECT sum(worth) AS v FROM fortunes f, orders WHERE f.read_model_id = '15'", LONG },
+    { "SELECT sum(worth * 1) AS v FROM fortunes f, orders WHERE f.read_model_id = '15'", LONG },
     { "SELECT net AS v FROM orders WHERE net < :least", LONG, args = { least = "1000000000000000.01" } },
     { "SELECT net AS v FROM main.orders WHERE rowid > 0 AND n = 1", { "4.50" } },
     { "WITH RECURSIVE round(x) AS (VALUES (2)) SELECT-net*x+1e-2-.5 v FROM orders, round WHERE(n)=1", { "-9.49" } },

@@ -88,6 +88,10 @@ int sqlite_cache_authorize(void *arg, int action, const char *first,
     (void)database;
     if (session->origin == DB_HOST || session->origin == DB_PERSON)
         return SQLITE_OK;
+    /* The first use of a function such as json_each asks for this. SQLite
+     * itself refuses a statement that updates its schema. */
+    if (action == SQLITE_UPDATE && sqlite3_stricmp(first, "sqlite_master") == 0)
+        return SQLITE_OK;
     denied = session_action(action);
     if (denied == NULL && !session->creates)
         denied = create_action(action);

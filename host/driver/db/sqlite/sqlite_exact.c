@@ -1,106 +1,27 @@
 #include "driver/db/sqlite/sqlite_exact.h"
 
+#include "base/memory.h"
 #include "driver/db/exact.h"
+#include "driver/db/sqlite/sqlite_number.h"
 
 #include <math.h>
-
-#define SCALE_MAX 18
-#define WHOLE_MAX 0x1p53 /* a double holds every integer up to this one */
-
-/* A longer fraction may stem from a quotient, which is never exact. */
-#define MONEY_PLACES 4
 
 #define TOO_LONG                                                               \
     "a decimal has more than 15 digits, which SQLite cannot compute with; "    \
     "use a server, or whole units in a text for SQLite alone"
 
-__extension__ typedef __int128 wide;
-
-struct decimal {
-    wide units;
-    int scale;
+/* The user data of a function. A connection has a strict and a lenient one. */
+struct mode {
+    bool is_strict;
+    int64_t losses;
 };
 
-struct number {
-    int type; /* SQLITE_NULL, SQLITE_INTEGER or SQLITE_FLOAT */
-    int64_t integer;
-    double real; /* also set for an integer */
-    bool too_long;
-};
-
-/* --- conversions ---------------------------------------------------------- */
-
-static wide power(int exponent)
+static void give(sqlite3_context *context, struct sqlite_number n)
 {
-    wide result = 1;
+    struct mode *mode = sqlite3_user_data(context);
 
-    while (exponent-- > 0)
-        result *= 10;
-    return result;
-}
-
-static struct number real(double value)
-{
-    return (struct number){.type = SQLITE_FLOAT, .real = value};
-}
-
-static struct number whole(wide value)
-{
-    return value < INT64_MIN || value > INT64_MAX
-               ? real((double)value)
-               : (struct number){.type = SQLITE_INTEGER,
-                                 .integer = (int64_t)value,
-                                 .real = (double)value};
-}
-
-/* Like SQLite's operators, takes the number at the start of a text. */
-static struct number number_of(sqlite3_value *value)
-{
-    const int type = sqlite3_value_numeric_type(value);
-    const int64_t integer = sqlite3_value_int64(value);
-    const double number = sqlite3_value_double(value);
-
-    if (type == SQLITE_NULL)
-        return (struct number){.type = SQLITE_NULL};
-    return type != SQLITE_FLOAT && (double)integer == number ? whole(integer)
-                                                             : real(number);
-}
-
-/* Finds the decimal of fewer than `limit` units that the double stands for. */
-static bool decimal_of(double value, double limit, struct decimal *d)
-{
-    double unit = 1;
-
-    for (int scale = 0; scale <= SCALE_MAX; scale++) {
-        const double units = rint(value * unit);
-
-        if (!(fabs(units) < limit))
-            break;
-        *d = (struct decimal){(int64_t)units, scale};
-        if (units / unit == value)
-            return true;
-        unit *= 10;
-    }
-    return false;
-}
-
-static struct number nearest(struct decimal d)
-{
-    struct number result;
-
-    for (; d.scale > 0 && d.units % 10 == 0; d.scale--)
-        d.units /= 10;
-    result = real((double)d.units / (double)power(d.scale));
-    while (fabs((double)d.units) >= EXACT_UNITS && d.units % 10 == 0)
-        d.units /= 10;
-    result.too_long = fabs((double)d.units) >= EXACT_UNITS &&
-                      d.scale <= MONEY_PLACES;
-    return result;
-}
-
-static void give(sqlite3_context *context, struct number n)
-{
-    if (n.too_long)
+    mode->losses += n.lost;
+    if (n.too_long && mode->is_strict)
         sqlite3_result_error(context, TOO_LONG, -1);
     else if (n.type == SQLITE_INTEGER)
         sqlite3_result_int64(context, n.integer);
@@ -108,133 +29,170 @@ static void give(sqlite3_context *context, struct number n)
         sqlite3_result_double(context, n.real);
 }
 
+static void count_losses(sqlite3_context *context, int count,
+                         sqlite3_value **values)
+{
+    const struct mode *modes = sqlite3_user_data(context);
+
+    (void)count;
+    (void)values;
+    sqlite3_result_int64(context, modes[0].losses + modes[1].losses);
+}
+
+/* --- conversions ---------------------------------------------------------- */
+
+/* Returns a value that is no number unchanged, as SQLite's affinity does. */
+static bool passes(sqlite3_context *context, sqlite3_value *value)
+{
+    const int type = sqlite3_value_type(value);
+    struct exact_digits digits;
+
+    if (type == SQLITE_INTEGER || type == SQLITE_FLOAT ||
+        (type == SQLITE_TEXT &&
+         exact_scan(text_of((const char *)sqlite3_value_text(value)), &digits)))
+        return false;
+    sqlite3_result_value(context, value);
+    return true;
+}
+
+static int scale_of(sqlite3_value *value)
+{
+    return (int)fmax(0, fmin(sqlite3_value_double(value), EXACT_SCALE_MAX));
+}
+
 static void read_stored(sqlite3_context *context, int count,
                         sqlite3_value **values)
 {
-    const int scale = sqlite3_value_int(values[1]);
-    int64_t units = sqlite3_value_int64(values[0]);
-    struct number result;
+    (void)count;
+    give(context,
+         sqlite_number_read(sqlite_number_of(values[0]), scale_of(values[1])));
+}
+
+static void to_stored(sqlite3_context *context, int count,
+                      sqlite3_value **values)
+{
+    (void)count;
+    if (!passes(context, values[0]))
+        give(context, sqlite_number_stored(values[0], scale_of(values[1])));
+}
+
+static void to_number(sqlite3_context *context, int count,
+                      sqlite3_value **values)
+{
+    (void)count;
+    if (!passes(context, values[0]))
+        give(context, sqlite_number_parsed(values[0]));
+}
+
+static void to_next(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    if (sqlite3_value_type(values[0]) != SQLITE_FLOAT)
+        sqlite3_result_value(context, values[0]);
+    else
+        sqlite3_result_double(
+            context,
+            nextafter(sqlite3_value_double(values[0]),
+                      copysign(HUGE_VAL, sqlite3_value_double(values[1]))));
+}
+
+static void to_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const int type = sqlite3_value_type(values[0]);
+    struct buffer text = BUFFER_EMPTY;
 
     (void)count;
-    if (sqlite3_value_type(values[0]) == SQLITE_NULL || scale < 0 ||
-        scale > SCALE_MAX)
-        return;
-    result = real((double)units / (double)power(scale));
-    if (fabs((double)units) >= EXACT_UNITS) {
-        result = nearest((struct decimal){units, scale});
-        result.too_long = nearest((struct decimal){units, 0}).too_long;
+    if (type == SQLITE_INTEGER)
+        buffer_printf(&text, "%lld", sqlite3_value_int64(values[0]));
+    else if (type == SQLITE_FLOAT && isfinite(sqlite3_value_double(values[0])))
+        exact_print(sqlite3_value_double(values[0]), &text);
+    if (text.len > 0)
+        sqlite3_result_text(context, text.data, -1, SQLITE_TRANSIENT);
+    else
+        sqlite3_result_value(context, values[0]);
+    buffer_free(&text);
+}
+
+static int compare_sizes(struct exact_digits a, struct exact_digits b)
+{
+    if (a.point != b.point)
+        return a.point < b.point ? -1 : 1;
+    for (long i = 0; i < a.count && i < b.count; i++, a.first++, b.first++) {
+        a.first += *a.first == '.';
+        b.first += *b.first == '.';
+        if (*a.first != *b.first)
+            return *a.first - *b.first;
     }
-    give(context, result);
+    return (a.count > b.count) - (a.count < b.count);
+}
+
+/* Other texts follow the numbers. */
+static int collate(void *unused, int left_len, const void *left, int right_len,
+                   const void *right)
+{
+    const struct text a = {left, (size_t)left_len},
+                      b = {right, (size_t)right_len};
+    struct exact_digits x, y;
+    const bool is_x = exact_scan(a, &x), is_y = exact_scan(b, &y);
+
+    (void)unused;
+    if (!is_x || !is_y)
+        return is_x == is_y ? text_compare(a, b) : is_y - is_x;
+    return x.sign != y.sign ? x.sign - y.sign : x.sign * compare_sizes(x, y);
 }
 
 /* --- operators ------------------------------------------------------------ */
 
-static wide apply_whole(wide a, int sign, wide b)
-{
-    switch (sign) {
-    case '+':
-        return a + b;
-    case '-':
-        return a - b;
-    case '*':
-        return a * b;
-    default:
-        return sign == '/' ? a / b : a % b;
-    }
-}
-
-static double apply_real(double a, int sign, double b)
-{
-    switch (sign) {
-    case '+':
-        return a + b;
-    case '-':
-        return a - b;
-    case '*':
-        return a * b;
-    default:
-        return sign == '/' ? a / b : fmod(a, b);
-    }
-}
-
-static struct number apply(struct number a, int sign, struct number b)
-{
-    struct decimal x, y;
-    int scale;
-
-    if (a.type == SQLITE_NULL || b.type == SQLITE_NULL ||
-        (b.real == 0 && sign != '+' && sign != '-' && sign != '*'))
-        return (struct number){.type = SQLITE_NULL};
-    if (a.type == SQLITE_INTEGER && b.type == SQLITE_INTEGER)
-        return whole(apply_whole(a.integer, sign, b.integer));
-    if (!decimal_of(a.real, EXACT_UNITS, &x) ||
-        !decimal_of(b.real, EXACT_UNITS, &y))
-        return real(apply_real(a.real, sign, b.real));
-    if (sign == '*')
-        return nearest((struct decimal){x.units * y.units, x.scale + y.scale});
-    scale = x.scale > y.scale ? x.scale : y.scale;
-    x.units *= power(scale - x.scale);
-    y.units *= power(scale - y.scale);
-    if (sign == '/')
-        return real((double)x.units / (double)y.units);
-    return nearest(
-        (struct decimal){apply_whole(x.units, sign, y.units), scale});
-}
-
 static void calculate(sqlite3_context *context, int count,
                       sqlite3_value **values)
 {
-    struct number result;
+    struct sqlite_number result;
 
     if (count == 0)
         return;
-    result = number_of(values[0]);
-    for (int i = 1; i + 1 < count && !result.too_long; i += 2) {
+    result = sqlite_number_of(values[0]);
+    for (int i = 1; i + 1 < count; i += 2) {
         const unsigned char *sign = sqlite3_value_text(values[i]);
 
         if (sign == NULL)
             return;
-        result = apply(result, *sign, number_of(values[i + 1]));
+        result = sqlite_number_apply(result, *sign,
+                                     sqlite_number_of(values[i + 1]));
     }
     give(context, result);
 }
 
-/* Rounds half away from zero, as the servers round decimals. */
 static void round_number(sqlite3_context *context, int count,
                          sqlite3_value **values)
 {
-    const struct number n = number_of(values[0]);
-    const struct number wanted = count > 1 ? number_of(values[1]) : whole(0);
-    const int places = (int)fmax(-SCALE_MAX, fmin(wanted.real, SCALE_MAX));
-    const wide up = power(places), down = power(-places);
-    struct decimal d;
-    wide step;
+    if (count == 1 || sqlite3_value_type(values[1]) != SQLITE_NULL)
+        give(context, sqlite_number_round(
+                          sqlite_number_of(values[0]),
+                          count == 1 ? 0 : sqlite3_value_double(values[1])));
+}
 
-    if (n.type == SQLITE_NULL || wanted.type == SQLITE_NULL)
-        return;
-    if (!(fabs(n.real) * (double)up < WHOLE_MAX)) {
-        give(context, fabs(n.real) < WHOLE_MAX ? real(n.real) : n);
-        return;
+/* SQLite's own cast makes an integer of '8.00', but not of 8.0. */
+static void cast_number(sqlite3_context *context, int count,
+                        sqlite3_value **values)
+{
+    const bool is_real = sqlite3_value_type(values[0]) == SQLITE_FLOAT;
+    struct sqlite_number n = sqlite_number_of(values[0]);
+
+    (void)count;
+    if (n.type == SQLITE_FLOAT)
+        n = sqlite_number_round(n, scale_of(values[1]));
+    if (n.type == SQLITE_FLOAT && !is_real && fabs(n.real) < EXACT_UNITS &&
+        n.real == rint(n.real)) {
+        n.type = SQLITE_INTEGER;
+        n.integer = (int64_t)n.real;
     }
-    if (decimal_of(n.real, WHOLE_MAX, &d)) {
-        step = power(d.scale) * down;
-        d.units = (d.units * up + (d.units < 0 ? -step : step) / 2) / step;
-    } else {
-        d.units = llroundl(n.real * (long double)up / (long double)down);
-    }
-    give(context, real((double)(d.units * down) / (double)up));
+    give(context, n);
 }
 
 /* --- sum and avg ---------------------------------------------------------- */
 
-struct total {
-    struct decimal exact;
-    double rest, error; /* the other values, as a compensated sum */
-    int64_t count, reals;
-};
-
 /* A copy, because SQLite aligns its memory to only 8 bytes. */
-static void *load(sqlite3_context *context, struct total *total)
+static void *load(sqlite3_context *context, struct sqlite_total *total)
 {
     void *stored = sqlite3_aggregate_context(context, sizeof(*total));
 
@@ -245,44 +203,15 @@ static void *load(sqlite3_context *context, struct total *total)
     return stored;
 }
 
-static bool add_exact(struct decimal *sum, struct decimal d, int sign)
-{
-    const int scale = sum->scale > d.scale ? sum->scale : d.scale;
-    wide units;
-
-    if (__builtin_mul_overflow(sum->units, power(scale - sum->scale), &units) ||
-        __builtin_add_overflow(units, sign * d.units * power(scale - d.scale),
-                               &units))
-        return false;
-    *sum = (struct decimal){units, scale};
-    return true;
-}
-
-static void add_rest(struct total *total, double value)
-{
-    const double sum = total->rest + value;
-
-    if (isfinite(sum))
-        total->error += fabs(total->rest) >= fabs(value)
-                            ? total->rest - sum + value
-                            : value - sum + total->rest;
-    total->rest = sum;
-}
-
 static void accumulate(sqlite3_context *context, sqlite3_value *value, int sign)
 {
-    const struct number n = number_of(value);
-    struct decimal d = {n.integer, 0};
-    struct total total;
+    const struct sqlite_number n = sqlite_number_of(value);
+    struct sqlite_total total;
     void *stored = load(context, &total);
 
     if (stored == NULL || n.type == SQLITE_NULL)
         return;
-    total.count += sign;
-    total.reals += n.type == SQLITE_FLOAT ? sign : 0;
-    if ((n.type == SQLITE_FLOAT && !decimal_of(n.real, EXACT_UNITS, &d)) ||
-        !add_exact(&total.exact, d, sign))
-        add_rest(&total, sign * n.real);
+    sqlite_number_add(&total, n, sign);
     memcpy(stored, &total, sizeof(total));
 }
 
@@ -300,30 +229,18 @@ static void leave(sqlite3_context *context, int count, sqlite3_value **values)
 
 static void give_sum(sqlite3_context *context)
 {
-    struct total total;
-    struct number sum;
+    struct sqlite_total total;
 
-    if (load(context, &total) == NULL || total.count == 0)
-        return;
-    if (total.reals == 0) {
-        sum = whole(total.exact.units / power(total.exact.scale));
-        sum.too_long = sum.type != SQLITE_INTEGER;
-    } else {
-        sum = nearest(total.exact);
-        sum.real = sum.real + total.rest + total.error;
-    }
-    give(context, sum);
+    if (load(context, &total) != NULL && total.count > 0)
+        give(context, sqlite_number_sum(&total));
 }
 
 static void give_average(sqlite3_context *context)
 {
-    struct total total;
+    struct sqlite_total total;
 
     if (load(context, &total) != NULL && total.count > 0)
-        give(context,
-             real((double)total.exact.units /
-                      (double)(power(total.exact.scale) * total.count) +
-                  (total.rest + total.error) / (double)total.count));
+        give(context, sqlite_number_average(&total));
 }
 
 int sqlite_exact_register(sqlite3 *handle)
@@ -331,26 +248,48 @@ int sqlite_exact_register(sqlite3 *handle)
     static const struct {
         const char *name;
         int count;
+        bool is_strict;
         void (*scalar)(sqlite3_context *, int, sqlite3_value **);
         void (*result)(sqlite3_context *);
     } all[] = {
-        {EXACT_READ, 2, read_stored, NULL},
-        {EXACT_CALC, -1, calculate, NULL},
-        {EXACT_ROUND, 1, round_number, NULL},
-        {EXACT_ROUND, 2, round_number, NULL},
-        {EXACT_SUM, 1, NULL, give_sum},
-        {EXACT_AVG, 1, NULL, give_average},
+        {EXACT_READ, 2, true, read_stored, NULL},
+        {EXACT_READ EXACT_LENIENT, 2, false, read_stored, NULL},
+        {EXACT_CALC, -1, true, calculate, NULL},
+        {EXACT_CALC EXACT_LENIENT, -1, false, calculate, NULL},
+        {EXACT_SUM, 1, true, NULL, give_sum},
+        {EXACT_SUM EXACT_LENIENT, 1, false, NULL, give_sum},
+        {EXACT_AVG, 1, false, NULL, give_average},
+        {EXACT_ROUND, 1, false, round_number, NULL},
+        {EXACT_ROUND, 2, false, round_number, NULL},
+        {EXACT_CAST, 2, false, cast_number, NULL},
+        {EXACT_NUMBER, 1, false, to_number, NULL},
+        {EXACT_STORED, 2, false, to_stored, NULL},
+        {EXACT_NEXT, 2, false, to_next, NULL},
+        {EXACT_TEXT, 1, false, to_text, NULL},
     };
     const int flags = SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_DIRECTONLY;
-    int code = SQLITE_OK;
+    struct mode *modes = mem_alloc(2 * sizeof(*modes));
+    int code;
 
-    for (size_t i = 0; code == SQLITE_OK && i < sizeof(all) / sizeof(*all); i++)
+    modes[true].is_strict = true;
+    /* SQLite owns `modes` from here on, even after a failure. */
+    code = sqlite3_create_function_v2(handle, EXACT_LOSSES, 0,
+                                      SQLITE_UTF8 | SQLITE_DIRECTONLY, modes,
+                                      count_losses, NULL, NULL, mem_free);
+    for (size_t i = 0; code == SQLITE_OK && i < sizeof(all) / sizeof(*all);
+         i++) {
+        struct mode *mode = &modes[all[i].is_strict];
+
         code = all[i].scalar != NULL
                    ? sqlite3_create_function_v2(handle, all[i].name,
-                                                all[i].count, flags, NULL,
+                                                all[i].count, flags, mode,
                                                 all[i].scalar, NULL, NULL, NULL)
                    : sqlite3_create_window_function(
-                         handle, all[i].name, all[i].count, flags, NULL, enter,
+                         handle, all[i].name, all[i].count, flags, mode, enter,
                          all[i].result, all[i].result, leave, NULL);
-    return code;
+    }
+    return code == SQLITE_OK
+               ? sqlite3_create_collation_v2(handle, EXACT_COLLATION,
+                                             SQLITE_UTF8, NULL, collate, NULL)
+               : code;
 }
