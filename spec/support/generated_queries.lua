@@ -95,6 +95,8 @@ local ONLY_SQLITE = {
   { "SELECT id, 'EUR ' || net || ' ' || (net / 2 > 1) AS v FROM sales WHERE net >= :x ORDER BY id", "text" },
   { "SELECT id, 'EUR ' || CAST(net AS DECIMAL(12, 2)) AS v FROM sales WHERE net >= :x ORDER BY id", "text" },
   { "SELECT id, yen / 2 + 1 AS v FROM <table> WHERE :x < 999 ORDER BY id", "whole" },
+  { "SELECT id, CASE WHEN n > 2 THEN yen / 2 ELSE yen / 3 + yen END AS v FROM <table> ORDER BY id", "whole" },
+  { "SELECT id, yen / 2 + yen / 2 AS v FROM orders ORDER BY id", "whole" },
   { "SELECT 'all' AS id, coalesce(sum(yen) / count(*), 0) AS v FROM <table> WHERE :x < 999", "integer" },
   { "SELECT id, rate AS v FROM sales WHERE rate IN (1.000444, 1.004274) AND n % 2 = 1 AND rate / 2 > 0 ORDER BY id",
     "rate" },

@@ -46,36 +46,82 @@ static bool replaces(const struct query_editor *editor,
             (sign != '%' && (result->first->uses & QUERY_FILLS_FRACTION)));
 }
 
+/* SQLite's own operators take all forms but the stored integers. */
+static void take_operand(struct query_editor *editor,
+                         struct query_value *result,
+                         struct query_value *operand, bool is_replaced)
+{
+    if (is_replaced) {
+        take(editor, result, operand);
+        return;
+    }
+    query_value_scale(editor, operand);
+    result->origin = query_value_join(editor, result->origin, operand->origin);
+}
+
+static bool is_whole(const struct query_value *value)
+{
+    return value->kind <= QUERY_PLAIN ||
+           (value->kind == QUERY_DECIMAL && value->scale == 0);
+}
+
+/* Adding whole numbers leaves the fraction of a quotient as it is. */
+static struct query_origin *quotients_of_sum(const struct query_value *operands,
+                                             size_t count)
+{
+    const struct query_value *other = NULL;
+
+    for (size_t i = 0; i < count; i++) {
+        if (is_whole(&operands[i]))
+            continue;
+        if (other != NULL)
+            return NULL;
+        other = &operands[i];
+    }
+    return other != NULL ? other->quotients : NULL;
+}
+
+/* Returns the sign for EXACT_CALC. A field without places would refuse the
+ * fraction of its last quotient. */
+static char sign_of(struct query_editor *editor, struct query_value *result,
+                    struct query_token *token)
+{
+    result->quotients = NULL;
+    if (*token->text.data != '/' || !editor->is_shared ||
+        result->kind != QUERY_DECIMAL)
+        return *token->text.data;
+    result->quotients = query_value_origin(editor, &token->uses);
+    return token->uses & QUERY_FILLS_WHOLE ? '/' : EXACT_QUOTIENT;
+}
+
 struct query_value query_exact_chain(struct query_editor *editor,
                                      struct query_value *operands, size_t count)
 {
     struct query_value result = {.first = operands->first,
                                  .kind = operands->kind,
-                                 .scale = QUERY_SCALE_ANY,
-                                 .quotient = operands->quotient};
+                                 .scale = QUERY_SCALE_ANY};
     size_t open = 0; /* operators in the call that is not closed yet */
 
-    take(editor, &result, operands);
     for (struct query_value *right = operands + 1; right < operands + count;
          right++) {
         struct query_token *token = right[-1].last + 1;
-        char sign = *token->text.data;
         const char *suffix;
+        bool is_replaced;
+        char sign;
 
         result.last = token - 1;
         result.kind = right->kind > result.kind ? right->kind : result.kind;
-        take(editor, &result, right);
+        sign = sign_of(editor, &result, token);
+        is_replaced = replaces(editor, &result, sign);
+        if (right == operands + 1)
+            take_operand(editor, &result, operands, is_replaced);
+        take_operand(editor, &result, right, is_replaced);
         suffix = query_value_site(editor, &result);
-        if (open == EXACT_CALC_OPERATORS ||
-            (open > 0 && !replaces(editor, &result, sign))) {
+        if (open == EXACT_CALC_OPERATORS || (open > 0 && !is_replaced)) {
             query_value_wrap(editor, &result, "", ")");
             open = 0;
         }
-        if (sign != '+' && sign != '-')
-            result.quotient = NULL;
-        else if (right->kind > QUERY_PLAIN)
-            result.quotient = right->quotient;
-        if (!replaces(editor, &result, sign))
+        if (!is_replaced)
             continue;
         if (open++ == 0)
             query_value_wrap(
@@ -83,28 +129,19 @@ struct query_value query_exact_chain(struct query_editor *editor,
                 query_text_print(&editor->text, " " EXACT_CALC "%s(",
                                  editor->is_shared ? suffix : EXACT_LENIENT),
                 "");
-        if (sign == '/' && editor->is_shared && result.kind == QUERY_DECIMAL) {
-            sign = EXACT_QUOTIENT;
-            result.quotient = token;
-        }
         token->instead = query_text_print(&editor->text, ",'%c',", sign);
     }
     result.last = operands[count - 1].last;
     if (open > 0)
         query_value_wrap(editor, &result, "", ")");
+    if (is(editor, operands->last + 1, "+ -"))
+        result.quotients = quotients_of_sum(operands, count);
     return result;
-}
-
-void query_exact_truncate(const struct query_value *value)
-{
-    if (value->quotient != NULL && value->quotient->instead != NULL &&
-        *value->quotient->instead == ',')
-        value->quotient->instead = ",'/',";
 }
 
 /* --- calls ---------------------------------------------------------------- */
 
-/* Leaves the arguments before `skipped` and after it as the alternatives. */
+/* All arguments but the one at `skipped` are alternatives. */
 static struct query_value merge(struct query_editor *editor,
                                 struct query_value *args, size_t count,
                                 size_t skipped, bool are_compared)
@@ -127,8 +164,6 @@ static bool picks(struct query_editor *editor, const struct query_token *name,
     if (is(editor, name, "nullif")) {
         for (size_t i = 0; i < count; i++)
             query_value_scale(editor, &args[i]);
-        /* A widened or converted operand would become the result. */
-        args->role = QUERY_COMPUTED;
         query_compare(editor, QUERY_SAME, args, count);
         *result = merge(editor, args, 1, count, false);
     } else if (is(editor, name, "min max")) {
@@ -183,8 +218,6 @@ static void round_to(struct query_editor *editor, struct query_value *call,
     call->scale = QUERY_SCALE_ANY;
     if (editor->is_shared && is_exact(call))
         call->first->instead = EXACT_ROUND;
-    else if (call->kind == QUERY_DECIMAL)
-        call->form = QUERY_PARSED; /* SQLite rounds by printing the number */
 }
 
 /* Returns whether the function computes a number from its first argument. */

@@ -22,8 +22,4 @@ void query_exact_call(struct query_editor *editor, struct query_value *call,
 void query_exact_cast(struct query_editor *editor, struct query_value *cast,
                       struct query_value *operand);
 
-/** Drops the fraction of the value's last quotient, if both of its operands are
- * integers. */
-void query_exact_truncate(const struct query_value *value);
-
 #endif

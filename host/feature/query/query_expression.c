@@ -105,7 +105,7 @@ static struct query_value parse_column(struct query_walk *w)
         value = *found;
         value.role = found->role == QUERY_COLUMN ? QUERY_COLUMN
                                                  : QUERY_COMPUTED;
-        value.quotient = NULL;
+        value.quotients = NULL;
     }
     value.name = name;
     return value;
@@ -321,11 +321,25 @@ static struct query_value parse_prefix(struct query_walk *w)
 
 /* --- operators ------------------------------------------------------------ */
 
+/* Newer versions of SQLite test all rows of IN ((SELECT ...)). */
+static size_t extra_parentheses(const struct query_walk *w)
+{
+    const struct query_token *open = &w->editor.text.tokens[w->at];
+    size_t count = 0;
+
+    while (query_walk_sees(w, count, "(") &&
+           query_walk_sees(w, count + 1, "(") &&
+           open[count].end == open[count + 1].end + 1)
+        count++;
+    return query_walk_sees(w, count + 1, "select with values") ? count : 0;
+}
+
 static void parse_in(struct query_walk *w, struct query_list *operands)
 {
-    const size_t from = w->at;
+    const size_t from = w->at, extra = extra_parentheses(w);
     const char *name;
 
+    w->at += extra;
     if (query_walk_sees(w, 0, "(") && !query_select_starts(w)) {
         w->at++;
         if (!query_walk_sees(w, 0, ")"))
@@ -336,6 +350,8 @@ static void parse_in(struct query_walk *w, struct query_list *operands)
             w, query_walk_sees(w, 0, "(") ? parse_subquery(w)
                                           : query_from_named(w, &name));
 
+        for (size_t i = 0; i < extra; i++)
+            query_walk_expect(w, ")");
         query_walk_append(w, operands, query_walk_since(w, from, row));
     }
     query_compare(&w->editor, QUERY_IN_LIST, operands->items, operands->count);

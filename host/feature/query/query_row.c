@@ -329,7 +329,7 @@ static enum status write_column(struct writer *w,
 
     if (db_is_null(rows, column))
         return write_null(w, field, false);
-    if (scale > 0)
+    if (scale > 0 && field->type < FIELD_LIST)
         return write_units(w, field, rows, column, scale);
     text = text_of_column(w, field, rows, column);
     if (field->type == FIELD_DECIMAL &&

@@ -162,8 +162,8 @@ struct query_value query_value_merge(struct query_editor *editor,
             query_value_number(editor, values[i]);
         all.origin = query_value_join(editor, all.origin, values[i]->origin);
         all.texts = query_value_join(editor, all.texts, values[i]->texts);
-        if (values[i]->quotient != NULL)
-            all.quotient = values[i]->quotient;
+        all.quotients = query_value_join(editor, all.quotients,
+                                         values[i]->quotients);
     }
     all.form = has_text ? QUERY_TEXT : differ ? QUERY_NUMBER : all.form;
     return all;

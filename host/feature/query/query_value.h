@@ -39,6 +39,7 @@ enum query_use {
     QUERY_FILLS_DECIMAL = 1 << 0,  /* a field */
     QUERY_FILLS_FRACTION = 1 << 1, /* a decimal field with places */
     QUERY_MEETS_DECIMAL = 1 << 2,  /* in a comparison */
+    QUERY_FILLS_WHOLE = 1 << 3,    /* of a division: a field without places */
 };
 
 #define QUERY_SCALE_ANY 99
@@ -55,8 +56,8 @@ struct query_value {
     const char *name; /* of a result column, or NULL */
     struct query_origin *origin;
     struct query_origin *texts; /* the text columns that it may equal */
-    /* The last operator, if that divides with a fraction. */
-    struct query_token *quotient;
+    /* The divisions of decimals that alone give it a fraction. */
+    struct query_origin *quotients;
     /* The members of a row. Those of a subquery have tokens of their own. */
     struct query_value *items;
     size_t count;

@@ -1,7 +1,5 @@
 #include "feature/query/query_walk.h"
 
-#include "feature/query/query_exact.h"
-
 #include <strings.h>
 
 /* Above the nesting that SQLite accepts. */
@@ -99,7 +97,6 @@ void query_walk_append(struct query_walk *w, struct query_list *list,
     list->items[list->count++] = value;
 }
 
-/* The items of a list have the name of the list. */
 static void fill(const struct query_value *value,
                  const struct declaration_field *field)
 {
@@ -147,10 +144,9 @@ static struct query_list walk_once(struct query_walk *w)
             if (strcasecmp(f->name, result.items[i].name) != 0)
                 continue;
             fill(&result.items[i], f);
-            /* A field without places would refuse the fraction. */
             if (f->type == FIELD_INTEGER ||
                 (f->type == FIELD_DECIMAL && f->scale == 0))
-                query_exact_truncate(&result.items[i]);
+                query_value_use(result.items[i].quotients, QUERY_FILLS_WHOLE);
         }
     return result;
 }

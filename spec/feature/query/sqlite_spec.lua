@@ -58,6 +58,7 @@ local RULES = {
     { "SELECT o.amount AS v FROM orders o UNION SELECT 1 ORDER BY o.amount DESC LIMIT 1", { "130.40" } },
     { "WITH x AS (SELECT amount FROM orders) SELECT n AS v FROM sales WHERE amount IN x AND n < 3 ORDER BY 1",
       { "1.00", "2.00" } },
+    { "SELECT count(*) AS v FROM sales WHERE amount IN ((SELECT amount FROM orders))", { "3.00" } },
     { "SELECT amount /* a */ + -- b\n 1 AS v FROM orders WHERE _rowid_ > 0 AND amount > - /**/ 1 AND n = 1;",
       { "9.00" } },
     { "SELECT amount + FROM orders", "syntax error" },
@@ -66,6 +67,12 @@ local RULES = {
     { "SELECT 'EUR ' || amount AS v FROM sales WHERE amount / 2 = :least", { "EUR 8" }, type = TEXT,
       args = { least = "4" } },
     { "SELECT n / 2 AS v FROM orders WHERE amount > 0 ORDER BY n", { "0.00", "1.00", "1.00" } },
+  },
+  ["drops only the fraction that a field without places would refuse"] = {
+    { "SELECT CASE WHEN n > 1 THEN x / 2 ELSE x / 2 + x END AS v FROM (SELECT n, CAST(n + 2 AS DEC(9)) AS x "
+      .. "FROM orders WHERE amount > 0) ORDER BY n", { 4, 2, 2 }, type = INTEGER },
+    { "SELECT x / 2 + x / 2 AS v FROM (SELECT CAST(n AS NUMERIC) AS x FROM orders WHERE amount < 1)", { 3 },
+      type = INTEGER },
   },
   ["keeps a condition's index"] = {
     { "SELECT amount AS v FROM sales WHERE " .. TRAP .. " AND n + 1 = 2", "integer overflow" },
