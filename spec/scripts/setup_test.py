@@ -47,7 +47,7 @@ class OtherMachine(unittest.TestCase):
         self.assertIn("the library libmariadb or mysqlclient", self.setup("demo").stderr)
 
     def test_removes_no_package(self):
-        """This apt-get has a conflict, and the programs that would change the machine do nothing."""
+        """This apt-get has a conflict. The programs that would change the machine do nothing."""
         self.program("pkg-config", 'test "$2" != libuv')
         self.program("apt-get", f"""case "$*" in *--no-remove*) exit 100 ;;
                                     install*) : >{self.bin}/removed ;; esac""")

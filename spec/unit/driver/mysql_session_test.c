@@ -555,11 +555,31 @@ static void a_statement_past_its_deadline_is_interrupted(void **state)
     db_deadline(f->db, 0);
     assert_true(clock_monotonic() - began < 10 * CLOCK_SECOND);
     db_rollback(f->db);
-    /* the host's own statements have the usual limit again */
+    /* the host's own statements have no limit again */
     assert_int_equal(number(f, on_oracle(f)
-                                   ? "SELECT @@max_execution_time = 60000"
-                                   : "SELECT @@max_statement_time = 60"),
+                                   ? "SELECT @@max_execution_time = 0"
+                                   : "SELECT @@max_statement_time = 0"),
                      1);
+}
+
+static void ddl_does_not_inherit_the_limit_of_a_script(void **state)
+{
+    struct fixture *f = begin_test(state);
+    struct db_sql sql = script_sql("SELECT 1");
+    int64_t value;
+    bool found;
+
+    db_deadline(f->db, clock_monotonic() + 600 * CLOCK_SECOND);
+    ok(f, db_query_int64(f->db, DB_BIND(&sql), &value, &found, &f->diag));
+    db_deadline(f->db, 0);
+    ok(f,
+       db_script(
+           f->db,
+           text_of(on_oracle(f)
+                       ? "CREATE TABLE t AS SELECT @@max_execution_time AS n"
+                       : "CREATE TABLE t AS SELECT @@max_statement_time AS n"),
+           DB_HOST, &f->diag));
+    assert_int_equal(raw_number(f, "SELECT n FROM t"), 0);
 }
 
 static void a_queue_past_its_deadline_releases_its_locks(void **state)
@@ -637,6 +657,7 @@ int main(void)
         with_server(a_read_only_connection_refuses_to_write),
         with_server(a_row_beyond_the_packet_is_refused_with_both_sizes),
         with_server(a_statement_past_its_deadline_is_interrupted),
+        with_server(ddl_does_not_inherit_the_limit_of_a_script),
         with_server(a_queue_past_its_deadline_releases_its_locks),
         with_server(silence_ends_a_transaction_but_not_an_idle_session),
         with_server(the_clock_of_the_database_is_told_in_utc),

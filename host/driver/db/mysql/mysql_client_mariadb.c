@@ -4,13 +4,16 @@
 #include <errmsg.h>
 #include <ma_pvio.h>
 #include <mysql/plugin_auth.h>
+#include <stdio.h>
 #include <string.h>
 
 #define EOF_PACKET 0xfe
 
 /* The loaded library can be newer than the headers, which lack these names
  * before version 3.4. */
-#define OPT_VERIFICATION_CALLBACK ((enum mysql_option)7031)
+#define OPT_VERIFICATION_CALLBACK  ((enum mysql_option)7031)
+#define INFO_VERIFY_STATUS         ((enum mariadb_value)37)
+#define VERIFY_SELF_SIGNED_OR_HOST 3u
 #ifndef MARIADB_TLS_VERIFY_OK
 #define tls_verify_status unused_2
 #endif
@@ -114,6 +117,23 @@ static bool check_chain(MYSQL *handle)
     return true;
 }
 
+/* Without ssl_ca, version 3.4 continues after a failed verification, so that a
+ * server can prove a self-signed certificate with the password. It then forgets
+ * other faults, such as an unknown issuer. */
+static bool check_forgotten_faults(MYSQL *handle)
+{
+    unsigned faults = 0;
+
+    if (is_before_3_4() ||
+        mariadb_get_infov(handle, INFO_VERIFY_STATUS, &faults) != 0 ||
+        (faults & ~VERIFY_SELF_SIGNED_OR_HOST) == 0)
+        return true;
+    handle->net.last_errno = CR_SSL_CONNECTION_ERROR;
+    (void)snprintf(handle->net.last_error, sizeof(handle->net.last_error),
+                   "TLS/SSL error: the certificate is not trusted; set ssl_ca");
+    return false;
+}
+
 static bool connect_once(const struct mysql_login *login, bool guarded,
                          MYSQL **made)
 {
@@ -133,7 +153,8 @@ static bool connect_once(const struct mysql_login *login, bool guarded,
         guard_login(handle, true);
     else if (guarded && !verify)
         guard_login(handle, false);
-    return mysql_client_log_in(handle, login);
+    return mysql_client_log_in(handle, login) &&
+           (!verify || check_forgotten_faults(handle));
 }
 
 static bool connect_server(const struct mysql_login *login, MYSQL **handle)

@@ -4,6 +4,7 @@
 
 #include <errmsg.h>
 #include <inttypes.h>
+#include <mysqld_error.h>
 #include <stdio.h>
 
 /* Idle time after which a connection is pinged before use. It is below the
@@ -48,9 +49,8 @@ static enum status reach(struct db_session *session, struct diag *diag)
         .url = url,
         /* A Unix socket needs no TLS. */
         .tls = preferred && url->host == NULL ? MYSQL_TLS_DISABLED : url->tls,
-        /* A probe's connection has no watch, so it needs a short timeout. */
-        .answer_seconds = session->is_probe ? url->connect_timeout
-                                            : MYSQL_ANSWER_SECONDS};
+        /* A probe's connection has no watch, so it needs a timeout. */
+        .answer_seconds = session->is_probe ? url->connect_timeout : 0};
     bool connected = mysql_client.connect(&login, &session->handle);
 
     /* With ssl_ca, a failed handshake may mean a wrong certificate. */
@@ -72,13 +72,27 @@ static enum status reach(struct db_session *session, struct diag *diag)
     return connected ? STATUS_OK : unreachable(session, diag);
 }
 
-MYSQL *mysql_connect_plain(const struct mysql_url *url)
+/* A proxy without its server refuses logins too, but with other errors. */
+static bool is_refusal(MYSQL *handle)
+{
+    const unsigned code = mysql_errno(handle);
+
+    /* Before TLS, Connector/C wraps the error in one of its own. */
+    return code == ER_CON_COUNT_ERROR || code == ER_TOO_MANY_USER_CONNECTIONS ||
+           code == ER_USER_LIMIT_REACHED || code == ER_ACCESS_DENIED_ERROR ||
+           (code == CR_CONNECTION_ERROR &&
+            strstr(mysql_error(handle), " 1040 - ") != NULL);
+}
+
+MYSQL *mysql_connect_plain(const struct mysql_url *url, bool *refused)
 {
     struct db_session session = {.url = *url, .is_probe = true};
     struct diag unseen;
 
+    *refused = false;
     if (reach(&session, &unseen) == STATUS_OK)
         return session.handle;
+    *refused = session.handle != NULL && is_refusal(session.handle);
     mysql_close(session.handle);
     return NULL;
 }
@@ -109,6 +123,7 @@ static enum status start_watch(struct db_session *session, int64_t connect_us,
 {
     struct mysql_watched watched = {
         .url = &session->url,
+        .id = mysql_thread_id(session->handle),
         .socket = mysql_client.socket(session->handle),
         .probe_timeout_us = driver_probe_timeout(connect_us)};
     char text[96];

@@ -15,9 +15,8 @@
 #define BEGUN "SAVEPOINT moontide_begun"
 #define TOUCH "/*touch "
 
-/* The row of this table is the schema lock. It outlasts the time limit of one
- * statement. The named lock excludes the sessions of one node, so a row of this
- * node was left by a crash. */
+/* The row of this table is the schema lock. The named lock excludes the
+ * sessions of one node, so a row of this node was left by a crash. */
 #define LOCK_TABLE "MOONTIDE_SCHEMA_LOCK"
 #define LOCK_END   "UTC_TIMESTAMP() + INTERVAL 90 SECOND"
 #define THIS_NODE                                                              \
@@ -165,14 +164,22 @@ enum status mysql_galera_lock_schema(struct db_session *session,
 enum status mysql_galera_renew_schema(struct db_session *session,
                                       struct diag *diag)
 {
+    enum status status;
+
     if (!session->galera || !session->schema)
         return STATUS_OK;
     session->touched = true;
-    return mysql_statement_run(session,
-                               "UPDATE " LOCK_TABLE
-                               " SET expires_at = " LOCK_END
-                               " WHERE node = " THIS_NODE,
-                               diag);
+    status = mysql_statement_run(session,
+                                 "UPDATE " LOCK_TABLE
+                                 " SET expires_at = " LOCK_END
+                                 " WHERE node = " THIS_NODE,
+                                 diag);
+    /* The lock may have expired during a long statement. */
+    if (status == STATUS_OK && mysql_statement_matched(session) == 0)
+        return diag_set(diag, STATUS_CONFLICT,
+                        "a program on another node of the cluster has taken "
+                        "over the schema lock");
+    return status;
 }
 
 void mysql_galera_unlock_schema(struct db_session *session)

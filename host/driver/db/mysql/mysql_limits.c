@@ -8,6 +8,11 @@
  * SELECT time limit should act first, because it needs no second connection. */
 #define WATCH_GRACE_US 50000
 
+/* Under a deadline, the host's own statements get at least this time. */
+#define HOST_STATEMENT_US (60 * CLOCK_SECOND)
+/* After the host has been silent this long, the server releases its locks. */
+#define SILENCE_SECONDS 120
+
 /* Returns the busy timeout rounded up to whole seconds, the server's
  * resolution. Only MariaDB accepts 0. */
 int64_t mysql_limits_lock_seconds(const struct db_session *session)
@@ -23,7 +28,7 @@ int64_t mysql_limits_lock_seconds(const struct db_session *session)
 int64_t mysql_limits_silence_seconds(const struct db_session *session)
 {
     if (session->silence == 0)
-        return MYSQL_SILENCE_SECONDS;
+        return SILENCE_SECONDS;
     return (session->silence + CLOCK_SECOND - 1) / CLOCK_SECOND;
 }
 
@@ -35,9 +40,18 @@ static bool limit_fits(int64_t limit, int64_t left)
     return limit >= left && limit <= left + left / 4 + 10000;
 }
 
-static int64_t limit_or_default(int64_t limit)
+/* MariaDB itself ends a script's overdue statement. */
+static int64_t interrupt_at(const struct db_session *session, int64_t now)
 {
-    return limit != 0 ? limit : MYSQL_STATEMENT_SECONDS * CLOCK_SECOND;
+    if (session->time_limit != 0)
+        return session->server->has_timeouts
+                   ? MYSQL_WATCH_NEVER
+                   : now + session->time_limit + WATCH_GRACE_US;
+    if (session->deadline == 0)
+        return MYSQL_WATCH_NEVER;
+    return session->deadline > now + HOST_STATEMENT_US
+               ? session->deadline
+               : now + HOST_STATEMENT_US;
 }
 
 void mysql_limits_watch(struct db_session *session, bool limited)
@@ -54,9 +68,8 @@ void mysql_limits_watch(struct db_session *session, bool limited)
 
     if (session->deadline != 0)
         wait.abandoned = session->abandoned;
-    if (limited && !session->server->has_timeouts)
-        wait.interrupt_at = now + limit_or_default(session->time_limit) +
-                            WATCH_GRACE_US;
+    if (limited)
+        wait.interrupt_at = interrupt_at(session, now);
     session->active_at = now;
     mysql_watch_arm(session->watch, &wait, now);
 }
@@ -125,12 +138,20 @@ static void set_time_limit(struct db_session *session, int64_t limit,
     buffer_append_string(text, text->len > 0 ? ", " : "SET SESSION ");
     if (session->server->has_timeouts)
         buffer_printf(text, "max_statement_time = %" PRId64 ".%06" PRId64,
-                      limit_or_default(limit) / CLOCK_SECOND,
-                      limit % CLOCK_SECOND);
+                      limit / CLOCK_SECOND, limit % CLOCK_SECOND);
     else
         buffer_printf(text, "max_execution_time = %" PRId64,
-                      (limit_or_default(limit) + 999) / 1000);
+                      (limit + 999) / 1000);
     session->time_limit = limit;
+}
+
+enum status mysql_limits_lift(struct db_session *session, struct diag *diag)
+{
+    if (session->time_limit == 0)
+        return STATUS_OK;
+    buffer_clear(&session->text);
+    set_time_limit(session, 0, &session->text);
+    return mysql_owed_send(session, session->text.data, diag);
 }
 
 enum status mysql_limits_append(struct db_session *session,

@@ -42,13 +42,6 @@
 #include "driver/db/mysql/mysql_url.h"
 #include "driver/db/mysql/mysql_watch.h"
 
-/* Time limits in seconds. STATEMENT limits a statement's run time. After ANSWER
- * without a reply, the server is considered dead. After the host has been
- * silent for SILENCE, the server releases the host's locks. */
-#define MYSQL_STATEMENT_SECONDS 60
-#define MYSQL_ANSWER_SECONDS    75
-#define MYSQL_SILENCE_SECONDS   120
-
 struct mysql_cell;  /* mysql_cell.h: one column's buffer */
 struct mysql_saved; /* mysql_rows.c: a buffered row */
 
@@ -120,7 +113,7 @@ struct db_session {
     enum db_wait server_wait;     /* the wait currently set on the server */
     int64_t deadline;             /* a clock_monotonic time; 0: none */
     const atomic_bool *abandoned; /* see db_long_read_watch */
-    /* The server's current statement time limit in microseconds; 0: default. */
+    /* The server's current statement time limit in microseconds; 0: none. */
     int64_t time_limit;
 
     struct mysql_statement *cache[SIZE_DEFAULT(MYSQL_STATEMENTS)];
@@ -138,9 +131,10 @@ struct db_session {
 enum status mysql_connect_open(struct db_session *session,
                                struct diag *diag) MUST_CHECK;
 void mysql_connect_close(struct db_session *session);
-/** A connection without the session's settings, or NULL. The caller closes it.
- */
-MYSQL *mysql_connect_plain(const struct mysql_url *url);
+/** A connection without the session's settings. The caller closes it. After a
+ * failure it is NULL, and *refused says whether a live server has refused the
+ * login. */
+MYSQL *mysql_connect_plain(const struct mysql_url *url, bool *refused);
 /** Outside a transaction, replaces a connection that the server closed because
  * it was idle. A failure leaves the session broken. */
 void mysql_connect_revive(struct db_session *session);
@@ -161,12 +155,15 @@ int64_t mysql_limits_silence_seconds(const struct db_session *session);
 enum status mysql_limits_busy_timeout(struct db_session *session,
                                       int64_t timeout,
                                       struct diag *diag) MUST_CHECK;
-/** Arms the watch. Every call that waits for the server needs it. If `limited`,
- * the time limit applies. */
+/** Arms the watch. Every call that waits for the server needs it, because the
+ * library has no timeout. If `limited`, the time limit applies. */
 void mysql_limits_watch(struct db_session *session, bool limited);
+/** Removes the time limit that a script's statement has left on the server. */
+enum status mysql_limits_lift(struct db_session *session,
+                              struct diag *diag) MUST_CHECK;
 /** Appends the statement that changes the server's limits, if any. The caller
- * must send it next. The time limit is the time left until the deadline for a
- * script's statement, and the default for the host's. */
+ * must send it next. A script's statement gets the time left until the
+ * deadline. Without a deadline, no statement has a time limit. */
 enum status mysql_limits_append(struct db_session *session,
                                 enum db_origin origin, struct buffer *text,
                                 struct diag *diag) MUST_CHECK;

@@ -13,6 +13,8 @@
     "ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION,ANSI_QUOTES,"           \
     "NO_BACKSLASH_ESCAPES,PIPES_AS_CONCAT"
 
+#define LONGEST_SECONDS 31536000 /* the maximum of the servers' timeouts */
+
 static const char *name_in_version(const char *version)
 {
     static const char *const names[] = {"TiDB", "Vitess"};
@@ -62,6 +64,13 @@ static enum status find_cluster(struct db_session *session, struct diag *diag)
     return mysql_galera_open(session, diag);
 }
 
+/* A subcommand that only reads may wait for the reader of its output, and holds
+ * no row lock meanwhile. */
+static bool may_pause(const struct db_session *session)
+{
+    return session->read_only && !session->foreign && session->silence == 0;
+}
+
 /*
  * Overrides every server default that could truncate a result, refuse a
  * statement or end a batch. The values are explicit, because DEFAULT would
@@ -71,7 +80,9 @@ static enum status find_cluster(struct db_session *session, struct diag *diag)
 static enum status run_settings(struct db_session *session, struct diag *diag)
 {
     struct buffer *text = &session->text;
-    int64_t silence = mysql_limits_silence_seconds(session);
+    const bool pauses = may_pause(session);
+    const int64_t silence = pauses ? LONGEST_SECONDS
+                                   : mysql_limits_silence_seconds(session);
     enum status status;
 
     buffer_clear(text);
@@ -97,21 +108,23 @@ static enum status run_settings(struct db_session *session, struct diag *diag)
                   " default_storage_engine = InnoDB",
                   mysql_limits_lock_seconds(session),
                   mysql_limits_lock_seconds(session));
+    if (pauses)
+        buffer_printf(text, ", net_write_timeout = %d", LONGEST_SECONDS);
     if (session->server->has_timeouts)
         buffer_printf(text,
                       ", sql_mode = '" SQL_MODE ",SIMULTANEOUS_ASSIGNMENT',"
                       " max_recursive_iterations = 4294967295,"
-                      " max_statement_time = %d,"
+                      " max_statement_time = 0,"
                       " idle_transaction_timeout = %" PRId64 ","
                       " idle_write_transaction_timeout = %" PRId64 ","
                       " idle_readonly_transaction_timeout = %" PRId64,
-                      MYSQL_STATEMENT_SECONDS, silence, silence, silence);
+                      silence, silence, silence);
     else
         buffer_printf(text,
                       ", sql_mode = '" SQL_MODE "',"
                       " cte_max_recursion_depth = 4294967295,"
-                      " max_execution_time = %d, wait_timeout = %" PRId64,
-                      MYSQL_STATEMENT_SECONDS * 1000, silence);
+                      " max_execution_time = 0, wait_timeout = %" PRId64,
+                      silence);
     return mysql_statement_run_two(session, text->data,
                                    session->read_only
                                        ? "SET SESSION TRANSACTION READ ONLY"

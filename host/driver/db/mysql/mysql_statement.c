@@ -271,6 +271,8 @@ static enum status run_one(struct db_session *session, struct text sql,
     int failed;
 
     if (status == STATUS_OK)
+        status = mysql_limits_lift(session, diag);
+    if (status == STATUS_OK)
         status = mysql_galera_renew_schema(session, diag);
     if (status == STATUS_OK)
         status = mysql_owed_read(session, diag);

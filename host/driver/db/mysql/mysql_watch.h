@@ -1,8 +1,9 @@
 /*
  * MySQL watch -- a thread that checks on a silent session through a second
- * connection. It closes the session's socket if the server hangs or was
- * replaced. It also interrupts overdue statements, because MySQL's own time
- * limit applies only to SELECT.
+ * connection. It closes the session's socket if the server hangs, was replaced,
+ * or is not working on the request. The session therefore needs no read
+ * timeout. The watch also interrupts overdue statements, because MySQL's own
+ * time limit applies only to SELECT.
  *
  * Every function except mysql_watch_open accepts NULL and then does nothing.
  */
@@ -24,6 +25,7 @@ struct mysql_watched {
      * Unlike a connection id, the name cannot refer to another session after a
      * restart or failover. */
     char lock[64];
+    unsigned long id; /* the connection's; identifies it if there is no lock */
     int socket;
     int64_t probe_timeout_us;
 };
