@@ -111,6 +111,21 @@ dialect.each(function(database)
     sees_stored("local e = take(ctx)[1] see(debug.getmetatable(e) == nil and e)", { grants = { "debug" } })
   end)
 
+  for _, encode in ipairs { 'require("cjson").encode', 'require("cjson.safe").encode', 'require("cjson").new().encode' } do
+    it("a returned event is complete for " .. encode, function()
+      sees_stored(("see(json.decode(%s { a = { take(ctx) } }).a[1][1])"):format(encode))
+    end)
+  end
+
+  it("cjson sees a handler's event, and still names the line of its own errors", function()
+    local seen, _, failures = run [[local cjson, cycle = require "cjson", {}
+      cycle[1], cycle[2] = cycle, cycle
+      local text = cjson.encode(n < 4 and event or cycle)
+      see { json.decode(text), event:copy() }]]
+    assert.same(seen[3][2], seen[3][1])
+    assert.matches("spec.lua:%d+: Cannot serialise, excessive nesting", failures[1])
+  end)
+
   it("a returned event keeps the script's changes", function()
     local seen, stored = run [[
       local a, b, c = take(ctx)[1], take(ctx)[1], take(ctx)[1]

@@ -3,6 +3,7 @@
 #include "base/buffer.h"
 #include "base/clock.h"
 #include "base/encoding.h"
+#include "script/vm/cjson.h"
 #include "script/vm/installed.h"
 #include "script/vm/lock.h"
 #include "script/vm/lua_call.h"
@@ -15,8 +16,6 @@
 #include <string.h>
 
 #define NAME_MAX_LEN 200
-#define HERE_CPATH   "./?.so;"
-#define LOADER_OF_C  3 /* index of the C loader in package.loaders */
 
 /* The address of this variable flags a module that is being loaded. */
 static const char LOADING_KEY;
@@ -33,11 +32,6 @@ static bool is_library(const char *name)
             return true;
     }
     return false;
-}
-
-static bool is_cjson(const char *name)
-{
-    return strcmp(name, "cjson") == 0 || strcmp(name, "cjson.safe") == 0;
 }
 
 static bool valid_name(const char *name, size_t len)
@@ -144,7 +138,7 @@ bool require_find(const struct script_state *state, const char *name,
     size_t len = strlen(name);
 
     return len <= NAME_MAX_LEN && valid_name(name, len) && !is_library(name) &&
-           !is_cjson(name) && embedded(name) == NULL &&
+           !cjson_is_module(name) && embedded(name) == NULL &&
            find_file(state, name, path) == FOUND_FILE;
 }
 
@@ -202,36 +196,6 @@ static bool push_file(lua_State *L, const char *name)
     if (status != STATUS_OK)
         luaL_error(L, "require \"%s\": %s", name, diag.message);
     return true;
-}
-
-/* Opens lua-cjson and pushes it as a locked table. */
-static void push_cjson(lua_State *L, const char *name)
-{
-    const struct script_state *state = script_state_of(L);
-    const char *cpath;
-
-    lua_rawgeti(L, LUA_REGISTRYINDEX, state->hidden_ref);
-    lua_getfield(L, -1, "package");
-    lua_getfield(L, -1, "cpath");
-    cpath = lua_tostring(L, -1);
-    if (cpath != NULL && strncmp(cpath, HERE_CPATH, strlen(HERE_CPATH)) == 0) {
-        /* never load a library from the working directory */
-        lua_pushstring(L, cpath + strlen(HERE_CPATH));
-        lua_setfield(L, -3, "cpath");
-    }
-    lua_pop(L, 1);
-    lua_getfield(L, -1, "loaders");
-    lua_rawgeti(L, -1, LOADER_OF_C);
-    lua_pushstring(L, name);
-    lua_call(L, 1, 1);
-    if (!lua_isfunction(L, -1))
-        luaL_error(L,
-                   "require \"%s\": it is not installed; install the"
-                   " package lua-cjson",
-                   name);
-    lua_pushstring(L, name);
-    lua_call(L, 1, 1);
-    lock_library(L, name);
 }
 
 /* Runs the chunk on top of the stack with the arguments (name, native), and
@@ -364,8 +328,8 @@ int require_module(lua_State *L)
 
     left = state->limits.deadline - clock_monotonic();
     file = embedded(name);
-    if (is_cjson(name)) {
-        push_cjson(L, name);
+    if (cjson_is_module(name)) {
+        cjson_push(L, name);
     } else if (file != NULL) {
         if (lua_call_load(L, (struct text){file->data, file->len},
                           file->chunk + 1, &diag) != STATUS_OK)
@@ -390,7 +354,7 @@ int require_module(lua_State *L)
     lua_setfield(L, 2, name);
     /* A built-in module loads on first use, which is not the caller's work.
      * Failed loads do count, because a script can repeat them forever. */
-    if (file != NULL || is_cjson(name))
+    if (file != NULL || cjson_is_module(name))
         (void)limits_replace_time(&state->limits, left);
     return 1;
 }
