@@ -59,6 +59,11 @@ def model(dialect: str, preset: str, log: Log) -> Outcome:
     return count_summary(*log.run(["scripts/model", *words], env=urls, limit=LONG_LIMIT))
 
 
+def batch_model(dialect: str, log: Log) -> Outcome:
+    return count_summary(*log.run(["scripts/model", "--database", dialect, "--seed", commit.seed(),
+                                   "--features", "batches"], env=log.servers()))
+
+
 def short_model(log: Log) -> Outcome:
     return count_summary(*log.run(["scripts/model", "--short", "--seed", commit.seed(),
                                    "--program", ROOT / "build/asan/moontide"]))
@@ -232,6 +237,8 @@ def jobs() -> Iterator[Job]:
     for dialect in DIALECTS:
         yield Job("model", dialect, partial(model, dialect), any_build=True,
                   tier=Tier.QUICK if dialect == "sqlite" else Tier.FULL)
+    for dialect in "postgres", "mysql":
+        yield always("model-batches", dialect, partial(batch_model, dialect))
     yield wide("model-sources", "", partial(script, "scripts/model --features sources"))
     yield quick("simulate", "", partial(script, "scripts/simulate"),
                 targets=("product", "simulator"))

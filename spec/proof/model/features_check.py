@@ -1,4 +1,4 @@
-"""Runs a history of a model in features/. These models use SQLite."""
+"""Runs a history of a model in features/."""
 
 import json
 import pathlib
@@ -13,7 +13,15 @@ from erasures_check import MEMORY
 NAMES = sorted(path.stem for path in (product.HERE / "features").glob("*.lua"))
 REAL_TIME = ["sources"]  # a source has a thread of its own, which needs the real clock
 DEFAULT = [name for name in NAMES if name not in REAL_TIME]
+ON_SERVERS = ["batches"]  # the others use SQLite
 WORDS = [f"w{number}" for number in range(30)]  # kit.word takes these in turn
+
+
+def of(target: product.Target) -> list[str]:
+    """The features of a default run."""
+    if target.server.startswith("jdbc:"):
+        return []
+    return ON_SERVERS if target.server else DEFAULT
 
 
 def check(target: product.Target, feature: str, seed: int, number: int) -> list[str]:

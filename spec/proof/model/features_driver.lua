@@ -11,4 +11,4 @@ local passed, reason = pcall(function()
   if not kit.edits_events then kit.same("the changed events", {}, require("spelling").changes(kit.host)) end
 end)
 if not passed then io.stdout:write(kit.action and "after " .. kit.action .. ": " or "", tostring(reason), "\n") end
-if kit.host then kit.host.core:close() end
+if kit.host then kit.host:close() end

@@ -46,7 +46,7 @@ def parse(description: str | None) -> argparse.Namespace:
     option("--erasures", type=int, nargs="+", metavar="N",
            help="check only these histories with erasures: N, or FIRST LAST")
     option("--features", nargs="+", choices=features_check.NAMES,
-           help="check only these models of single features, on SQLite")
+           help="check only these models of single features")
     option("--histories", type=int, nargs="+", metavar="N", default=[1, HISTORIES],
            help=f"the histories of each feature: N, or FIRST LAST; default 1 {HISTORIES}")
     option("--list", action="store_true", help="print the options of each part of the default run")
@@ -69,8 +69,8 @@ def parse(description: str | None) -> argparse.Namespace:
     variable = SERVERS[arguments.database]
     if variable and not os.environ.get(variable):
         parser.error(f"{variable} is not set; see scripts/servers")
-    if variable and arguments.features:
-        parser.error("--features runs only on SQLite")
+    if variable and set(arguments.features or ()) - set(features_check.ON_SERVERS):
+        parser.error(f"on a server, --features takes only {', '.join(features_check.ON_SERVERS)}")
     if arguments.short:
         if arguments.application is not None or arguments.areas != generate.AREAS:
             parser.error("--short excludes --application and --areas")
@@ -275,6 +275,6 @@ def main(description: str | None) -> None:
             session.check_steps("streams", 1, STREAMS)
             session.check_steps("backlogs", 1, BACKLOGS)
             session.check_erasures(1, ERASURES)
-            session.check_features([] if session.target.server else features_check.DEFAULT)
+            session.check_features(features_check.of(session.target))
     print(f"{session.passed} passed, {session.failed} failed")
     sys.exit(1 if session.failed else 0)

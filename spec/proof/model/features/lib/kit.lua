@@ -162,7 +162,8 @@ function kit.script(source, values) kit.write("handlers/app.lua", HEAD .. source
 ---@return table host
 function kit.start(settings)
   settings = settings or {}
-  settings.app, settings.database = ".", "sqlite:model.db"
+  kit.database = kit.database or os.getenv "DATABASE_URL" == "" and "sqlite:model.db" or testing.database()
+  settings.app, settings.database = ".", kit.database
   settings.now = kit.host and kit.host:now() or kit.START
   if kit.host then kit.host.core:close() end
   kit.host = spelling.install(testing.host(settings))
