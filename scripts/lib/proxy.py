@@ -229,6 +229,7 @@ class Connection:
         self.protocol = PROTOCOLS[proxy.dialect]()
         self.since = []       # statements of the transaction
         self.turns = 0        # the client asked, the server answered
+        self.received = 0     # bytes from the server since the last turn began
         self.asking = False   # the client spoke last
         self.awaited = False  # the cut comes with the next answer
         self.after = proxy.pieces()
@@ -269,7 +270,9 @@ class Connection:
         if not self.asking:
             self.asking = True
             self.turns += 1
-            self.proxy.trace({"connection": self.number, "turn": self.turns})
+            self.proxy.trace({"connection": self.number, "turn": self.turns,
+                              "received": self.received})
+            self.received = 0
         out = b""
         for message, text in self.protocol.messages(piece):
             if text is not None and self.cuts_before(text):
@@ -314,6 +317,7 @@ class Connection:
 
     def from_server(self, piece):
         self.asking = False
+        self.received += len(piece)
         if isinstance(self.protocol, Mysql):
             self.protocol.learn(piece)
         if self.suffix and (changed := with_suffix(self.proxy.dialect, piece, self.suffix)):

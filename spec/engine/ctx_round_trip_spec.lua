@@ -54,6 +54,8 @@ local CASES = {
   ["read with a prefix"] = { LISTENER:format 'assert(ctx:read("items", "i" .. e.payload.n))', 0, 0 },
   ["read of an unknown place"] = { LISTENER:format 'ctx:read("items", tostring(e.position * 1.5))', 1, 1 },
   dispatch = { LISTENER:format(TAKE .. UPSERT), 0, 0 },
+  ["dispatch after an upsert"] = { LISTENER:format(UPSERT .. TAKE), 0, 0 },
+  ["dispatches around an upsert"] = { LISTENER:format(TAKE .. UPSERT .. TAKE), 0, 1 },
   ["dispatch to one stream"] = { LISTENER:format 'ctx:dispatch("cached", "all", "take")', 0, 0 },
   ["dispatch beside personal data"] = { LISTENER:format(TAKE) .. PERSONAL, 0, 0 },
   ["dispatch beside tags"] = { LISTENER:format(TAKE) .. ', m.event_type "Booked" { tags = { "show" } }', 0, 0 },

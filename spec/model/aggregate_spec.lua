@@ -142,6 +142,15 @@ dialect.each(function(database)
       assert.matches('the ctx of a command has no "query"', refused "wrong", 1, true)
     end)
 
+    it("answers with the stored time of an event that is stored under its id already", function()
+      start((account():gsub("nothing = function%(%) end", [[again = function(_, args)
+        return moontide.event("account.Noted", {}, { id = args.id, metadata = { causation_id = "c", correlation_id = "c" } })
+      end]])), { now = "2030-01-01T00:00:00Z" })
+      local first = command("again", { id = ID }).events[1]
+      rig.host:advance(60)
+      assert.same(first, command("again", { id = ID }).events[1])
+    end)
+
     it("stops a command that runs for ever #wide", function()
       start(account(), { limits = { time = "1s" } })
       assert.matches("^.*timeout:", refused "forever")

@@ -48,6 +48,13 @@ function Proxy:trace()
   return events
 end
 
+--- received(): the bytes that the server has sent, without each connection's last answer.
+function Proxy:received()
+  local bytes = 0
+  for _, event in ipairs(self:trace()) do bytes = bytes + (event.received or 0) end
+  return bytes
+end
+
 --- has_cut(): whether the requested cut has happened.
 function Proxy:has_cut()
   for _, event in ipairs(self:trace()) do

@@ -2,6 +2,7 @@
 
 #include "app/declared_consumer.h"
 #include "app/typed_events.h"
+#include "driver/db/db_script_limit.h"
 #include "model/effect/effects_unit.h"
 #include "model/sql/handler_sql.h"
 #include "model/typed/typed_emit.h"
@@ -86,6 +87,7 @@ static enum status deliver(struct application *app, const struct split *s,
     enum status status = STATUS_OK;
 
     handler_sql_batch_begin(sql, true);
+    db_script_limit(app->db, limit);
     for (size_t i = 0; status == STATUS_OK && i < s->ntyped; i++) {
         const struct unit unit = {.message = &s->typed[i].message};
 
@@ -106,6 +108,7 @@ static enum status deliver(struct application *app, const struct split *s,
         status = effects_send(effects, app->db, &failure, diag);
     if (status == STATUS_OK)
         status = db_flush(app->db, NULL, diag);
+    db_script_limit(app->db, 0);
     /* Roll back now, because queued statements point into memory freed
      * below. */
     if (status != STATUS_OK)
@@ -139,8 +142,10 @@ static enum status write_split(struct application *app,
         *bad = s->typed_origins[at];
     for (size_t i = 0; i < s->ntyped; i++)
         results[s->typed_origins[i]] = (struct append_result){
-            s->typed[i].message.id, MESSAGE_NO_SEQUENCE, 0,
-            s->typed[i].repeated};
+            .id = s->typed[i].message.id,
+            .sequence = MESSAGE_NO_SEQUENCE,
+            .occurred_at = s->typed[i].message.occurred_at,
+            .repeated = s->typed[i].repeated};
     if (status != STATUS_OK || s->nlogged == 0)
         return status;
     status = capture_append(app->capture, app->db, options, s->logged,

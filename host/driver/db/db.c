@@ -4,6 +4,7 @@
 #include "driver/db/catalog.h"
 #include "driver/db/db_core.h"
 #include "driver/db/db_on_commit.h"
+#include "driver/db/db_script_limit.h"
 #include "driver/db/db_yield.h"
 #include "driver/db/url.h"
 
@@ -375,10 +376,12 @@ static enum status lookup_behind(struct db *db, const struct db_table *table,
     const struct db_queued *items = db->queue.items;
     size_t count = db->queue.count;
     size_t failed = count;
+    const bool limited = db_script_limit_begin(db);
     enum status status = db->driver->lookup_behind(db->session, items, count,
                                                    &failed, table, keys, nkeys,
                                                    lookup_row, call, diag);
 
+    db_script_limit_end(db, limited);
     db_core_sent(db, failed, status, diag);
     return status;
 }

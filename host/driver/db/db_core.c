@@ -1,6 +1,7 @@
 #include "driver/db/db_core.h"
 
 #include "driver/db/db_on_commit.h"
+#include "driver/db/db_script_limit.h"
 
 /* --- the end of a call ------------------------------------------------------
  */
@@ -123,11 +124,14 @@ enum status db_core_send(struct db *db, enum db_ending end, struct diag *diag)
     size_t failed = count;
     enum meter_item phase;
     enum status status;
+    bool limited;
 
     if (count == 0 && end == DB_END_NONE)
         return STATUS_OK;
     phase = db_meter_begin(db);
+    limited = db_script_limit_begin(db);
     status = db->driver->run(db->session, items, count, end, &failed, diag);
+    db_script_limit_end(db, limited);
     db_meter_end(db, phase, status, diag);
     db_core_sent(db, failed, status, diag);
     return db_core_record_status(db, status, diag);
@@ -156,6 +160,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
                        !sql->alone;
     struct db_lead lead = {db->queue.items, db->queue.count, db->queue.count};
     enum meter_item phase;
+    bool limited;
     enum status status = along ? db_core_clear(db, diag)
                                : db_core_prepare(db, diag);
 
@@ -164,6 +169,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
     if (!sql->reads)
         db_core_writes(db);
     phase = db_meter_begin(db);
+    limited = db_script_limit_begin(db);
     if (along)
         status = db->driver->behind(db->session, &lead, sql, params, nparams,
                                     rows, affected, diag);
@@ -173,6 +179,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
     else
         status = db->driver->execute(db->session, sql, params, nparams,
                                      affected, diag);
+    db_script_limit_end(db, limited);
     db_meter_end(db, phase, status, diag);
     if (along)
         db_core_sent(db, lead.failed, status, diag);

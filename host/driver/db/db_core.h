@@ -47,11 +47,12 @@ struct db {
     bool doomed;          /* every call returns `failure` */
     bool broken; /* ending a savepoint failed; only db_rollback helps */
     enum db_wait lock_wait;
-    enum db_wait yield; /* see driver/db/db_yield.h */
-    int64_t deadline;   /* statement deadline, a monotonic time; 0: none */
-    int64_t asked_at;   /* monotonic time of db_clock's last query; 0: never */
-    int64_t queued_at;  /* of the query of db_clock_queue */
-    int64_t ahead_us;   /* database clock minus monotonic clock */
+    enum db_wait yield;   /* see driver/db/db_yield.h */
+    int64_t deadline;     /* statement deadline, a monotonic time; 0: none */
+    int64_t script_limit; /* driver/db/db_script_limit.c */
+    int64_t asked_at;  /* monotonic time of db_clock's last query; 0: never */
+    int64_t queued_at; /* of the query of db_clock_queue */
+    int64_t ahead_us;  /* database clock minus monotonic clock */
     struct diag failure;
     char missing[DIAG_NAME_SIZE]; /* result of db_missing_table */
     bool malformed;               /* result of db_take_malformed */

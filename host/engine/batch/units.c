@@ -1,6 +1,7 @@
 #include "engine/batch/units.h"
 
 #include "base/memory.h"
+#include "driver/db/db_script_limit.h"
 #include "engine/batch/alias.h"
 #include "engine/batch/entries.h"
 #include "engine/batch/parked.h"
@@ -47,11 +48,8 @@ void units_refusal(struct consumer *c, int64_t tag, const struct diag *diag,
 {
     const char *where = tag >= 0 ? c->applier.ops->where(c->applier.self, tag)
                                  : "";
-    const char *class = diag->status == STATUS_UNIQUE   ? "unique"
-                        : diag->status == STATUS_FAILED ? "timeout"
-                                                        : "sql";
 
-    failure_of_statement(failure, class, where, diag);
+    failure_of_statement(failure, failure_class(diag->status), where, diag);
 }
 
 static void unit_failed(struct consumer *c, const struct units_run *run,
@@ -290,8 +288,10 @@ static enum status run_alone(struct consumer *c, const struct unit *unit,
     observe_flush(c);
     has_failure = status == STATUS_OK && *verdict != APPLY_DONE;
     if (status == STATUS_OK && *verdict == APPLY_DONE) {
+        failure->reason[0] = '\0';
         status = ops->finish(self, db, failure, diag);
-        has_failure = status == STATUS_FAILED;
+        has_failure = status == STATUS_FAILED && failure->reason[0] != '\0';
+        tag = db_failed_tag(db);
         if (status == STATUS_OK)
             status = flush_in_time(c, &tag, diag);
     }
@@ -479,8 +479,10 @@ enum status units_apply(struct consumer *c, const struct units_run *run,
         alias_begin(c, run->moves != NULL);
         parked_begin(c);
     }
+    db_script_limit(c->env->db, c->env->time_limit);
     status = runs_alone(run) ? run_units(c, run, repeat, diag)
                              : run_together(c, run, repeat, diag);
+    db_script_limit(c->env->db, 0);
     if (alias_is_used(c))
         parked_end(c);
     return status;

@@ -28,6 +28,13 @@ void failure_set(struct failure *failure, bool permanent, const char *class,
     failure->reason[cut] = '\0';
 }
 
+const char *failure_class(enum status status)
+{
+    if (status == STATUS_FAILED)
+        return "timeout";
+    return status == STATUS_UNIQUE ? "unique" : "sql";
+}
+
 void failure_of_statement(struct failure *failure, const char *class,
                           const char *where, const struct diag *error)
 {

@@ -36,6 +36,9 @@ struct failure {
 void failure_set(struct failure *failure, bool permanent, const char *class,
                  const char *format, ...) PRINTF_LIKE(4, 5);
 
+/** The class for a statement that has failed with this status. */
+const char *failure_class(enum status status);
+
 /** Fills `failure` from a database error. `where` is "script:line" or "". */
 void failure_of_statement(struct failure *failure, const char *class,
                           const char *where, const struct diag *error);

@@ -3,6 +3,7 @@
 #include "base/telemetry/span.h"
 #include "driver/db/db_cluster.h"
 #include "driver/db/db_meter.h"
+#include "driver/db/db_script_limit.h"
 #include "feature/jobs/job_collisions.h"
 #include "feature/jobs/job_commit.h"
 #include "feature/jobs/job_error.h"
@@ -281,10 +282,11 @@ static enum status commit(struct pass *p, struct diag *diag)
     status = job_store_write(env, JOB_UPDATE, &others, diag);
     if (status == STATUS_OK)
         status = job_collisions_expose(collisions, diag);
+    p->failure.reason[0] = '\0';
     if (status == STATUS_OK)
         status = p->applier.ops->finish(p->applier.self, env->db, &p->failure,
                                         diag);
-    p->explained = status == STATUS_FAILED;
+    p->explained = status == STATUS_FAILED && p->failure.reason[0] != '\0';
     if (status == STATUS_OK)
         status = job_commit_done(&p->step->commit, &done, diag);
     if (status != STATUS_OK)
@@ -307,11 +309,11 @@ static void explain(struct pass *p, enum status status, const struct diag *diag)
     const int64_t tag = p->step->commit.failed_tag;
     const char *where = p->applier.ops->where(
         p->applier.self, tag >= 0 ? tag : db_failed_tag(p->batch->env->db));
-    const char *class = status == STATUS_FAILED ? "timeout" : "sql";
 
-    if (status == STATUS_UNIQUE || !applier_is_fault(status))
-        class = status_word(status);
-    failure_of_statement(&p->failure, class, where, diag);
+    failure_of_statement(&p->failure,
+                         applier_is_fault(status) ? failure_class(status)
+                                                  : status_word(status),
+                         where, diag);
 }
 
 static enum status run(struct pass *p, struct diag *diag);
@@ -353,10 +355,12 @@ static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
 
     p->explained = p->step->commit.repeats = false;
     p->step->commit.failed_tag = -1;
+    db_script_limit(db, p->batch->time_limit);
     if (began)
         status = run_handlers(p, diag);
     if (status == STATUS_OK)
         status = commit(p, diag);
+    db_script_limit(db, 0);
     if (began && status != STATUS_OK && !p->explained)
         explain(p, status, diag);
     db_rollback(db);

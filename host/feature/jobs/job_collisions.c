@@ -19,10 +19,7 @@ static enum status load(struct job_collisions *collisions, struct diag *diag)
 
     for (size_t i = 0; i < collisions->ntasks; i++)
         job_add(&jobs, &collisions->tasks[i].job, env->arena);
-    /* The query sends the handlers' queued statements. */
-    db_deadline(env->db, clock_monotonic() + collisions->batch->time_limit);
     status = job_detail_load(env, &jobs, diag);
-    db_deadline(env->db, 0);
     if (status != STATUS_OK)
         return status;
     collisions->unique = arena_alloc(env->arena, collisions->ntasks *

@@ -70,8 +70,7 @@ static void take_results(struct dispatch *d,
             .revision = event->revision,
             .payload = event->payload,
             .metadata = event->metadata,
-            .occurred_at = event->has_occurred_at ? event->occurred_at
-                                                  : d->now_us,
+            .occurred_at = results[i].occurred_at,
             .sequence = results[i].sequence,
             .position = results[i].position,
         };
@@ -105,7 +104,8 @@ static enum status append(struct dispatch **all, size_t count,
     for (size_t i = 0; i < count; i++)
         for (size_t k = 0; k < all[i]->decision.count; k++) {
             events = arena_grow(&a->arena, events, total, sizeof(*events));
-            events[total++] = all[i]->decision.events[k];
+            events[total] = all[i]->decision.events[k];
+            events[total++].decided_at = all[i]->now_us;
             queued &= !all[i]->was_closed;
         }
     if (total == 0)

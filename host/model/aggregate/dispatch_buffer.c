@@ -31,12 +31,16 @@
  * append. */
 #define CAUTIOUS_COMMANDS 8
 
+/* The bytes of a stream's or an event's ids and numbers on the wire. */
+#define ROW_BYTES 128
+
 struct buffered_stream {
     struct event_stream events; /* not `whole` if it cannot be buffered */
     struct snapshot snapshot;
     int64_t stored_end;
-    bool continues; /* only its first page was read */
-    bool verified;  /* a write has checked `stored_end` */
+    size_t unused_bytes; /* see dispatch_buffer_use */
+    bool continues;      /* only its first page was read */
+    bool verified;       /* a write has checked `stored_end` */
 };
 
 struct buffered_command {
@@ -77,6 +81,11 @@ void dispatch_buffer_begin(struct dispatch_buffer *b, bool lockless)
     b->in_batch = true;
     b->lockless = lockless;
     b->dispatches = false;
+}
+
+void dispatch_buffer_follow_rows(struct dispatch_buffer *b, const struct db *db)
+{
+    b->lockless |= (db_abilities(db) & DB_CAN_SEQUENCE) == 0;
 }
 
 enum status dispatch_buffer_lock(struct dispatch_buffer *b,
@@ -165,6 +174,16 @@ bool dispatch_buffer_has_stream(const struct dispatch_buffer *b,
     return find(b, d, id) != NULL;
 }
 
+size_t dispatch_buffer_use(struct dispatch_buffer *b,
+                           const struct declaration *d, struct text id)
+{
+    struct buffered_stream *s = find(b, d, id);
+    const size_t bytes = s->unused_bytes;
+
+    s->unused_bytes = 0;
+    return bytes;
+}
+
 bool dispatch_buffer_has_id(const struct dispatch_buffer *b, struct text id)
 {
     return map_get(&b->ids, id) != MAP_ABSENT;
@@ -183,6 +202,17 @@ static enum status begin(struct dispatch_buffer *b, struct aggregates *a,
     return status == STATUS_OK ? dispatch_buffer_lock(b, a, db, diag) : status;
 }
 
+static size_t size_of(const struct event_stream *events,
+                      const struct snapshot *snapshot)
+{
+    size_t bytes = ROW_BYTES + snapshot->state.len;
+
+    for (size_t i = 0; i < events->count; i++)
+        bytes += ROW_BYTES + events->messages[i].payload.len +
+                 events->messages[i].metadata.len;
+    return bytes;
+}
+
 static void keep(struct dispatch_buffer *b, struct arena *arena,
                  const struct declaration *d, const struct event_stream *events,
                  const struct snapshot *snapshot)
@@ -192,8 +222,10 @@ static void keep(struct dispatch_buffer *b, struct arena *arena,
     bool added;
 
     *s = (struct buffered_stream){
-        *events, *snapshot,
+        *events,
+        *snapshot,
         events->count > 0 ? events->messages[events->count - 1].sequence : -1,
+        size_of(events, snapshot),
         events->count == SIZE(AGGREGATE_PAGE_EVENTS) && !snapshot->other_code,
         false};
     /* Only the stored events show whether such a snapshot is needed. */
@@ -210,7 +242,7 @@ static void keep(struct dispatch_buffer *b, struct arena *arena,
 static enum status read_streams(struct dispatch_buffer *b, struct aggregates *a,
                                 struct db *db, const struct declaration *d,
                                 const struct text *ids, size_t count,
-                                struct diag *diag)
+                                size_t *bytes, struct diag *diag)
 {
     const struct snapshot_of of = aggregate_snapshot_of(d, TEXT_NONE);
     enum status status = STATUS_OK;
@@ -230,8 +262,10 @@ static enum status read_streams(struct dispatch_buffer *b, struct aggregates *a,
             a->options.store, db, of.aggregate_type, streams, count,
             SIZE(AGGREGATE_PAGE_EVENTS), SIZE(READ_AHEAD_BYTES), &a->arena,
             diag);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         keep(b, &a->arena, d, &streams[i], &snapshots[i]);
+        *bytes += b->streams[b->nstreams - 1]->unused_bytes;
+    }
     return status;
 }
 
@@ -239,7 +273,7 @@ enum status dispatch_buffer_read_streams(struct dispatch_buffer *b,
                                          struct aggregates *a, struct db *db,
                                          const struct declaration *d,
                                          const struct text *ids, size_t count,
-                                         struct diag *diag)
+                                         size_t *bytes, struct diag *diag)
 {
     char twin[UUID_TEXT_LEN + 1];
     size_t ntwins = 0;
@@ -247,12 +281,12 @@ enum status dispatch_buffer_read_streams(struct dispatch_buffer *b,
     struct text *twins = arena_alloc(&a->arena, count * sizeof(*twins));
 
     if (status == STATUS_OK)
-        status = read_streams(b, a, db, d, ids, count, diag);
+        status = read_streams(b, a, db, d, ids, count, bytes, diag);
     for (size_t i = 0; a->options.strict && i < count; i++)
         if (uuid_twin(ids[i], twin) && find(b, d, text_of(twin)) == NULL)
             twins[ntwins++] = arena_copy(&a->arena, text_of(twin));
     return status == STATUS_OK && ntwins > 0
-               ? read_streams(b, a, db, d, twins, ntwins, diag)
+               ? read_streams(b, a, db, d, twins, ntwins, bytes, diag)
                : status;
 }
 
@@ -264,7 +298,7 @@ static enum status preload(struct dispatch_buffer *b, struct aggregates *a,
 {
     struct text *ids = arena_alloc(&a->arena, count * sizeof(*ids));
     struct map seen = MAP_EMPTY;
-    size_t asked = 0, distinct;
+    size_t asked = 0, bytes = 0, distinct;
 
     for (size_t i = 0; i < count; i++) {
         bool added;
@@ -279,9 +313,9 @@ static enum status preload(struct dispatch_buffer *b, struct aggregates *a,
     }
     distinct = seen.count;
     map_free(&seen);
-    return asked < 2
-               ? STATUS_OK
-               : dispatch_buffer_read_streams(b, a, db, d, ids, distinct, diag);
+    return asked < 2 ? STATUS_OK
+                     : dispatch_buffer_read_streams(b, a, db, d, ids, distinct,
+                                                    &bytes, diag);
 }
 
 enum status dispatch_buffer_preload(struct dispatch_buffer *b,

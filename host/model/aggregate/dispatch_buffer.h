@@ -43,6 +43,11 @@ void dispatch_buffer_clear(struct dispatch_buffer *buffer);
  * service, so no other transaction must wait for its turn. */
 void dispatch_buffer_begin(struct dispatch_buffer *buffer, bool lockless);
 
+/** Call it before reading for a command that must follow unsent row writes. The
+ * transaction then takes no turn that would lock the position counter first. */
+void dispatch_buffer_follow_rows(struct dispatch_buffer *buffer,
+                                 const struct db *db);
+
 /** Call these around an aggregate_dispatch that bypasses the buffer. */
 enum status dispatch_buffer_lock(struct dispatch_buffer *buffer,
                                  struct aggregates *aggregates, struct db *db,
@@ -64,15 +69,22 @@ enum status dispatch_buffer_admits(const struct dispatch_buffer *buffer,
 bool dispatch_buffer_has_stream(const struct dispatch_buffer *buffer,
                                 const struct declaration *declaration,
                                 struct text id);
-/** Reads distinct streams that it does not have. It may leave some out. */
+/** Reads distinct streams that it does not have, and adds their size to *bytes.
+ * It may leave some out. */
 enum status dispatch_buffer_read_streams(struct dispatch_buffer *buffer,
                                          struct aggregates *aggregates,
                                          struct db *db,
                                          const struct declaration *declaration,
                                          const struct text *ids, size_t count,
+                                         size_t *bytes,
                                          struct diag *diag) MUST_CHECK;
+/** For a stream that it has: returns the size that was read, or 0 if this
+ * function has already been called for the stream. */
+size_t dispatch_buffer_use(struct dispatch_buffer *buffer,
+                           const struct declaration *declaration,
+                           struct text id);
 
-/** The same for command ids, which are UUIDs in lower case. */
+/** These find and read command ids, which are UUIDs in lower case. */
 bool dispatch_buffer_has_id(const struct dispatch_buffer *buffer,
                             struct text id);
 enum status dispatch_buffer_read_ids(struct dispatch_buffer *buffer,

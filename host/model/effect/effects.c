@@ -385,6 +385,16 @@ enum status effects_cancel_jobs(struct effects *effects, struct text unique,
     return status;
 }
 
+/* A statement that was sent with one of the host has run out of time. */
+static void fail_late(const struct effects *effects,
+                      const struct handler_sql *sql, struct failure *failure,
+                      const struct diag *diag)
+{
+    failure_of_statement(
+        failure, failure_class(STATUS_FAILED),
+        handler_sql_where(sql, db_failed_tag(effects->options.db)), diag);
+}
+
 enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
                             const struct typed_event *event,
                             struct failure *failure, struct diag *diag)
@@ -402,6 +412,8 @@ enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
         if (synchronous && event->own_id)
             status = typed_emit_compare(env, effects->typed, place, place + 1,
                                         &bad, diag);
+        if (status == STATUS_FAILED)
+            fail_late(effects, sql, failure, diag);
         if (status != STATUS_OK || effects->typed[place].repeated)
             return status;
     }
@@ -537,11 +549,8 @@ enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
         status = dispatch_later(effects, &own, outcome, &done, failure, diag);
     if (status == STATUS_OK && !done)
         status = dispatch_now(effects, sql, command, outcome, failure, diag);
-    /* A statement that was sent with the command's own has run out of time. */
     if (status == STATUS_FAILED && failure->reason[0] == '\0')
-        failure_of_statement(
-            failure, "timeout",
-            handler_sql_where(sql, db_failed_tag(effects->options.db)), diag);
+        fail_late(effects, sql, failure, diag);
     effects->appended |= status == STATUS_OK && !done && outcome->nevents > 0;
     /* A saga must be able to compensate, as after any other rejection. */
     if (refusal_is(status, diag, REFUSAL_CLOSED) && outcome->closed) {

@@ -29,8 +29,7 @@ enum status effects_unit_flush(struct db *db, int64_t time_limit,
     if (!applier_is_fault(status))
         return status;
     where = where_fn(arg, tag);
-    failure_of_statement(failure, status == STATUS_UNIQUE ? "unique" : "sql",
-                         where, diag);
+    failure_of_statement(failure, failure_class(status), where, diag);
     return STATUS_FAILED;
 }
 

@@ -33,7 +33,7 @@ void guess_budget_drop(struct guess_budget *b)
     b->lookups = 0;
 }
 
-static void note_lookup(struct guess_budget *b, size_t unit)
+void guess_budget_pass(struct guess_budget *b, size_t unit)
 {
     if (b->lookups++ == 0 || unit < b->first)
         b->first = unit;
@@ -42,7 +42,7 @@ static void note_lookup(struct guess_budget *b, size_t unit)
 
 void guess_budget_hit(struct guess_budget *b, size_t unit)
 {
-    note_lookup(b, unit);
+    guess_budget_pass(b, unit);
     b->hits++;
 }
 
@@ -50,7 +50,7 @@ size_t guess_budget_miss(struct guess_budget *b, size_t unit)
 {
     size_t units = b->limited ? b->units : SIZE_MAX;
 
-    note_lookup(b, unit);
+    guess_budget_pass(b, unit);
     if (b->lookups > 1 && units <= GROWTH * (unit - b->first))
         units = GROWTH * (unit - b->first) + 1;
     if (units == 0 || b->guesses >= FREE_GUESSES + b->hits / HITS_PER_GUESS)

@@ -28,6 +28,8 @@ void guess_budget_finish(struct guess_budget *budget);
 void guess_budget_drop(struct guess_budget *budget);
 
 void guess_budget_hit(struct guess_budget *budget, size_t unit);
+/** Notes a miss that does not guess. */
+void guess_budget_pass(struct guess_budget *budget, size_t unit);
 /** Returns the number of units that the guess may cover, which can be zero. */
 size_t guess_budget_miss(struct guess_budget *budget, size_t unit);
 

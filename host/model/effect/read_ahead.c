@@ -4,10 +4,14 @@
 #include "base/sizes.h"
 #include "model/aggregate/dispatch_buffer.h"
 #include "model/effect/guess_budget.h"
+#include "model/effect/guess_credit.h"
 
 /* A call that reads a row more often queries it again, so that a loop which
  * waits for a change ends. */
 #define USES_MAX 16
+
+/* The bytes that a lookup sends and receives besides the state. */
+#define ROW_BYTES 64
 
 struct model {
     struct text state;
@@ -20,6 +24,8 @@ struct read_ahead {
     struct handler_sql *sql; /* NULL outside a batch */
     struct guess_batch batch;
     struct guess_budget budget;
+    struct guess_credit credit;
+    bool close;           /* of the latest dispatch; see struct guess_account */
     size_t call;          /* counts from 1 */
     struct arena scratch; /* of one guess */
 
@@ -46,6 +52,7 @@ struct read_ahead *read_ahead_new(struct db *db, bool unconfined)
 void read_ahead_free(struct read_ahead *r)
 {
     dispatch_buffer_free(&r->commands);
+    guess_credit_free(&r->credit);
     arena_free(&r->scratch);
     arena_free(&r->arena);
     map_free(&r->places);
@@ -77,24 +84,29 @@ bool read_ahead_has_commands(const struct read_ahead *r)
     return r->commands.count > r->commands.written;
 }
 
-static bool has_commands(const void *self)
+static struct handler_commands count_commands(const void *self)
 {
-    return read_ahead_has_commands(self);
+    const struct read_ahead *r = self;
+
+    return (struct handler_commands){r->commands.written, r->call_first,
+                                     r->commands.count};
 }
 
-static enum status write_earlier(void *self, struct diag *diag)
+static enum status write_commands(void *self, size_t count, struct diag *diag)
 {
     struct read_ahead *r = self;
 
-    return dispatch_buffer_write(&r->commands, r->call_first, &r->appended,
-                                 diag);
+    return dispatch_buffer_write(&r->commands, count, &r->appended, diag);
 }
 
-static enum status write_all(void *self, struct diag *diag)
+static void drop(void *self)
 {
-    struct read_ahead *r = self;
-    enum status status = dispatch_buffer_write(&r->commands, r->commands.count,
-                                               &r->appended, diag);
+    forget(self);
+}
+
+static enum status write_all(struct read_ahead *r, struct diag *diag)
+{
+    enum status status = write_commands(r, r->commands.count, diag);
 
     forget(r);
     return status;
@@ -113,15 +125,16 @@ void read_ahead_begin(struct read_ahead *r, struct handler_sql *sql,
                       struct guess_batch batch)
 {
     guess_budget_begin(&r->budget);
+    guess_credit_begin(&r->credit);
     forget(r);
     dispatch_buffer_begin(&r->commands,
                           sql != NULL && handler_sql_ever_blocked(sql));
     r->sql = sql;
     r->batch = batch;
     r->appended = false;
-    handler_sql_set_buffer(sql, (struct handler_buffer){r, has_commands,
-                                                        write_earlier,
-                                                        write_all, cancel});
+    handler_sql_set_buffer(sql, (struct handler_buffer){r, count_commands,
+                                                        write_commands, drop,
+                                                        cancel});
 }
 
 void read_ahead_call(struct read_ahead *r, size_t unit)
@@ -162,9 +175,18 @@ static bool applies(const struct read_ahead *r)
 static void guess(struct read_ahead *r, struct guess *g, struct text id)
 {
     g->batch = &r->batch;
-    g->units = guess_budget_miss(&r->budget, r->batch.at);
+    if (g->most > 1)
+        g->units = guess_budget_miss(&r->budget, r->batch.at);
+    else
+        guess_budget_pass(&r->budget, r->batch.at);
     arena_reset(&r->scratch);
     guess_ids(g, id, &r->scratch);
+}
+
+/* The limit of a guess for the latest dispatch, if its rows are tiny. */
+static size_t most_keys(const struct read_ahead *r)
+{
+    return r->close ? SIZE(READ_AHEAD_KEYS) : 1;
 }
 
 /* --- read models ---------------------------------------------------------- */
@@ -174,6 +196,7 @@ struct reading {
     const char *table;
     struct text *states;
     bool *skipped;
+    size_t bytes;
 };
 
 static struct text key_of(const struct reading *reading, struct text key)
@@ -196,10 +219,11 @@ static bool lacks_model(const struct guess *g, struct text key)
 static enum status take_model(void *arg, size_t index, struct db_rows *row,
                               struct diag *diag)
 {
-    const struct reading *reading = arg;
+    struct reading *reading = arg;
     struct arena *arena = &reading->r->arena;
 
     (void)diag;
+    reading->bytes += db_get_text(row, 0).len;
     reading->skipped[index] = index > 0 &&
                               arena->used >= SIZE(READ_AHEAD_BYTES);
     if (!reading->skipped[index])
@@ -207,7 +231,8 @@ static enum status take_model(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-static enum status read_models(struct reading *reading, struct text key,
+static enum status read_models(struct reading *reading,
+                               struct guess_account *account, struct text key,
                                struct diag *diag)
 {
     static const struct db_column columns[] = {
@@ -215,7 +240,9 @@ static enum status read_models(struct reading *reading, struct text key,
     const struct db_table table = {reading->table, columns, 2, DB_HOST};
     struct read_ahead *r = reading->r;
     struct guess g = {
-        .wanted = lacks_model, .arg = reading, .most = SIZE(READ_AHEAD_KEYS)};
+        .wanted = lacks_model,
+        .arg = reading,
+        .most = guess_credit_rows(account, SIZE(READ_AHEAD_KEYS))};
     enum status status;
 
     if (r->arena.used >= SIZE(READ_AHEAD_BYTES))
@@ -226,6 +253,8 @@ static enum status read_models(struct reading *reading, struct text key,
     reading->skipped = arena_alloc_zero(&r->scratch, g.count);
     status = db_lookup(r->db, &table, g.ids, g.count, take_model, reading,
                        diag);
+    guess_credit_read(account, ROW_BYTES + reading->states->len,
+                      ROW_BYTES * g.count + reading->bytes, g.count);
     for (size_t i = 0; status == STATUS_OK && i < g.count; i++) {
         const size_t count = r->places.count;
         bool added;
@@ -245,6 +274,7 @@ enum status read_ahead_model(struct read_ahead *r, const char *table,
                              struct diag *diag)
 {
     struct reading reading = {.r = r, .table = table};
+    struct guess_account *account;
     struct model *model;
     int64_t place;
     enum status status;
@@ -255,11 +285,14 @@ enum status read_ahead_model(struct read_ahead *r, const char *table,
     status = handler_sql_ahead(r->sql, diag);
     if (status != STATUS_OK)
         return status;
+    account = guess_credit_lookup(&r->credit, &r->batch, table);
     place = map_get(&r->places, key_of(&reading, key));
     if (place != MAP_ABSENT) {
         guess_budget_hit(&r->budget, r->batch.at);
+        if (r->models[place].uses == 0)
+            guess_credit_hit(account, ROW_BYTES + r->models[place].state.len);
     } else {
-        status = read_models(&reading, key, diag);
+        status = read_models(&reading, account, key, diag);
         if (status != STATUS_OK)
             return handler_sql_ahead_done(r->sql, status, diag);
         place = map_get(&r->places, key_of(&reading, key));
@@ -319,11 +352,55 @@ static size_t guess_seconds(void *self, struct text type, struct text id,
     struct read_ahead *r = self;
     const struct second_target target = {&r->commands.seconds, type};
     struct guess g = {
-        .wanted = lacks_second, .arg = &target, .most = SIZE(READ_AHEAD_KEYS)};
+        .wanted = lacks_second, .arg = &target, .most = most_keys(r)};
 
     guess(r, &g, id);
     *ids = g.ids;
     return g.count;
+}
+
+/* Sets *current if the stream was read for this command, not ahead of it. */
+static enum status read_stream(struct read_ahead *r,
+                               struct aggregates *aggregates, struct guess *g,
+                               struct text id, bool *current, struct diag *diag)
+{
+    const struct declaration *d = ((const struct target *)g->arg)->declaration;
+    struct guess_account *account = guess_credit_lookup(&r->credit, &r->batch,
+                                                        d->name);
+    size_t bytes = 0;
+    enum status status;
+
+    r->close = account->close;
+    *current = lacks_stream(g, id);
+    if (!*current) {
+        guess_budget_hit(&r->budget, r->batch.at);
+        guess_credit_hit(account, dispatch_buffer_use(&r->commands, d, id));
+        return STATUS_OK;
+    }
+    g->most = guess_credit_rows(account, SIZE(READ_AHEAD_STREAMS));
+    guess(r, g, id);
+    status = dispatch_buffer_read_streams(&r->commands, aggregates, r->db, d,
+                                          g->ids, g->count, &bytes, diag);
+    if (status == STATUS_OK)
+        guess_credit_read(account, dispatch_buffer_use(&r->commands, d, id),
+                          bytes, g->count);
+    return status;
+}
+
+static enum status read_id(struct read_ahead *r, struct aggregates *aggregates,
+                           struct guess *g, const struct uuid *command_id,
+                           struct diag *diag)
+{
+    char id[UUID_TEXT_LEN + 1];
+
+    uuid_format(command_id, id);
+    if (!lacks_id(g, text_of(id)))
+        return STATUS_OK;
+    g->wanted = lacks_id;
+    g->most = most_keys(r);
+    guess(r, g, text_of(id));
+    return dispatch_buffer_read_ids(&r->commands, aggregates, r->db, g->ids,
+                                    g->count, diag);
 }
 
 enum status read_ahead_dispatch(struct read_ahead *r,
@@ -335,17 +412,12 @@ enum status read_ahead_dispatch(struct read_ahead *r,
                                 struct failure *failure, struct diag *diag)
 {
     const struct target target = {&r->commands, declaration};
-    struct guess streams = {.delivery = delivery,
-                            .wanted = lacks_stream,
-                            .arg = &target,
-                            .most = SIZE(READ_AHEAD_STREAMS)};
-    struct guess ids = {.delivery = delivery,
-                        .wanted = lacks_id,
-                        .arg = &target,
-                        .most = SIZE(READ_AHEAD_KEYS)};
-    char id[UUID_TEXT_LEN + 1];
+    struct guess streams = {
+        .delivery = delivery, .wanted = lacks_stream, .arg = &target};
+    struct guess ids = streams;
     enum status status;
-    bool admits;
+    bool admits, current;
+    size_t before;
 
     *done = false;
     if (!applies(r) || r->batch.count < 2)
@@ -357,33 +429,24 @@ enum status read_ahead_dispatch(struct read_ahead *r,
                                     declaration, &admits, diag);
     if (!admits)
         return handler_sql_ahead_done(r->sql, status, diag);
-    if (lacks_stream(&streams, command->id)) {
-        guess(r, &streams, command->id);
-        status = dispatch_buffer_read_streams(&r->commands, aggregates, r->db,
-                                              declaration, streams.ids,
-                                              streams.count, diag);
-    } else {
-        guess_budget_hit(&r->budget, r->batch.at);
-    }
-    uuid_format(&command->command_id, id);
-    if (status == STATUS_OK && command->has_command_id &&
-        lacks_id(&ids, text_of(id))) {
-        guess(r, &ids, text_of(id));
-        status = dispatch_buffer_read_ids(&r->commands, aggregates, r->db,
-                                          ids.ids, ids.count, diag);
-    }
+    if (handler_sql_call_has_unsent(r->sql))
+        dispatch_buffer_follow_rows(&r->commands, r->db);
+    status = read_stream(r, aggregates, &streams, command->id, &current, diag);
+    if (status == STATUS_OK && command->has_command_id)
+        status = read_id(r, aggregates, &ids, &command->command_id, diag);
     if (status != STATUS_OK)
         return handler_sql_ahead_done(r->sql, status, diag);
     r->commands.seconds.guess = guess_seconds;
     r->commands.seconds.arg = r;
+    before = r->commands.count;
     status = dispatch_buffer_add(&r->commands, aggregates, r->db, declaration,
                                  command, outcome, done, failure, diag);
     if (!*done)
         return handler_sql_ahead_done(r->sql, status, diag);
-    handler_sql_note_command(r->sql);
+    handler_sql_note_command(r->sql, r->commands.count > before);
     if (status == STATUS_OK)
         dispatch_buffer_preview(&r->commands, outcome);
-    if ((status == STATUS_OK || status == STATUS_FAILED) && streams.count > 0)
+    if (r->commands.count > before && current)
         dispatch_buffer_note_current(&r->commands);
     return status;
 }

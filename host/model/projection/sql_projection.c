@@ -47,7 +47,7 @@ static enum status read_opaque(struct sql_projection *p, struct db *db,
 static enum status unless_refused(const struct sql_projection *p,
                                   enum status status, struct failure *failure)
 {
-    const char *refusal = handler_sql_call_refusal(p->sql);
+    const char *refusal = handler_sql_filter(p->sql)->refusal;
 
     if (refusal == NULL || (status != STATUS_OK && status != STATUS_FAILED))
         return status;
@@ -269,7 +269,7 @@ const struct sql_redirect *sql_projection_isolate(struct sql_projection *p,
     sql_redirect_init(&p->redirect, db_dialect(db), p->declaration->tables_sql,
                       p->declaration->suffix);
     p->opaque_names = db_sql_of(db, SQL_OPAQUE_NAMES);
-    handler_sql_redirect(p->sql, &p->redirect);
+    handler_sql_filter(p->sql)->redirect = &p->redirect;
     return &p->redirect;
 }
 

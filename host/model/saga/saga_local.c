@@ -53,8 +53,7 @@ enum status saga_local_run(struct saga_batch *batch,
     /* A queued statement of the handler was sent with the command. */
     if (*handler_sql_where(batch->sql, db_failed_tag(batch->options.db)) !=
         '\0') {
-        failure_of_statement(
-            failure, status == STATUS_UNIQUE ? "unique" : "sql", "", diag);
+        failure_of_statement(failure, failure_class(status), "", diag);
         return STATUS_FAILED;
     }
     failure_set(failure, false, "error",

@@ -1,64 +1,68 @@
 #include "model/sql/handler_sql.h"
 
-#include "base/map.h"
 #include "base/memory.h"
 #include "driver/db/db_queue_query.h"
 #include "driver/db/db_race.h"
 #include "driver/db/shape.h"
 #include "driver/db/traits.h"
-#include "model/sql/sql_redirect.h"
-#include "model/sql/upsert_plan.h"
-#include "model/sql/upsert_shape.h"
+#include "model/sql/write_list.h"
+#include "model/sql/write_order.h"
 
 #include <assert.h>
 #include <ctype.h>
 #include <strings.h>
 
-#define WHERE_SIZE 256
-
-/* A statement or an upsert that the batch will send. */
-struct entry {
-    const struct db_table *upsert; /* NULL for a plain statement */
-    size_t statement;              /* index in `statements` */
-    struct db_value *params;
-    size_t nparams;
-    const char *where;
+/* The most that any call so far has done. It only rises. */
+enum reach {
+    REACH_QUEUE, /* nothing that could show other consumers in a transaction */
+    REACH_RESULTS, /* it has seen a result, or has asked to be alone */
+    REACH_OUTSIDE, /* it has waited for an effect outside the database */
 };
 
+enum transaction {
+    TRANSACTION_USABLE,
+    TRANSACTION_CALL_FAILED, /* until a rollback to a savepoint */
+    TRANSACTION_FAILED,      /* in work for several calls; see `failure` */
+};
+
+/* The savepoint of a call. It only rises. */
+enum savepoint {
+    SAVEPOINT_NONE,   /* the caller rolls the transaction back */
+    SAVEPOINT_WANTED, /* it will be set before the first immediate statement */
+    SAVEPOINT_SET,
+};
+
+struct batch {
+    bool may_write;
+    bool queued;    /* a call has used the connection's queue */
+    size_t ordered; /* the entries up to here may touch any table */
+    enum transaction transaction;
+    const struct diag *failure;
+};
+
+struct call {
+    size_t first; /* index of its first entry */
+    enum savepoint savepoint;
+    int tries;    /* open savepoints of ctx:try */
+    bool carries; /* it has sent the work of earlier calls */
+    bool ran;     /* a statement of the call has reached the connection */
+    bool wrote;   /* it has sent more than a plain query, or has dispatched */
+    bool overflowed; /* it has queued more than its limit */
+};
+
+/* The memory of `batch` and `call` is that of `list`. */
 struct handler_sql {
     struct db *db;
-    bool may_write;
-    handler_guard_fn guard;
-    void *guard_arg;
-    struct sql_redirect *redirect;
-    struct arena arena;        /* the entries' data; reset for each batch */
-    struct db_sql *statements; /* each distinct one, in `arena` */
-    struct map by_text;        /* text -> index in `statements` */
-    struct entry *entries;
-    size_t count, capacity;
-    size_t sent;                 /* entries handed to the connection */
-    struct upsert_shape *shapes; /* of upserts since the last statement */
-    bool needs_own;              /* see handler_sql_needs_own */
-    bool joined;
-    bool ever_blocked;
-    bool queued; /* a call of the batch has used the connection's queue */
+    struct sql_filter filter;
     struct handler_buffer buffer;
-    bool reorders;  /* some handler has asked to, so upserts are worth examining
-                     */
-    size_t ordered; /* the entries up to here may touch any table */
-    const struct diag *shared_failure; /* in `arena` */
-    /* the current call */
-    size_t call_first;   /* index of its first entry */
-    bool guards;         /* see handler_sql_call_guard */
-    bool guarded;        /* the call's savepoint is set */
-    bool carries;        /* the call has sent the statements of earlier ones */
-    bool call_ran;       /* the call ran a statement immediately */
-    bool call_wrote;     /* the call ran more than a plain query */
-    bool doomed;         /* the transaction has failed */
-    bool timed;          /* the connection has a deadline */
-    const char *refusal; /* in `arena` */
-    bool overflowed;
-    int tries; /* open savepoints of ctx:try */
+    enum reach reach;
+    bool joined;
+    bool reorders;    /* a handler has asked to, so upserts are examined */
+    int64_t deadline; /* of the connection */
+    struct write_list list;
+    struct write_order order;
+    struct batch batch;
+    struct call call;
 };
 
 struct handler_sql *handler_sql_new(struct db *db)
@@ -73,30 +77,23 @@ void handler_sql_free(struct handler_sql *sql)
 {
     if (sql == NULL)
         return;
-    mem_free(sql->entries);
-    map_free(&sql->by_text);
-    arena_free(&sql->arena);
+    write_order_free(&sql->order);
+    write_list_free(&sql->list);
     mem_free(sql);
 }
 
 void handler_sql_batch_begin(struct handler_sql *sql, bool may_write)
 {
-    sql->shapes = NULL;
-    sql->statements = NULL;
-    map_clear(&sql->by_text);
-    arena_reset(&sql->arena);
-    sql->may_write = may_write;
-    sql->count = sql->sent = sql->call_first = sql->ordered = 0;
-    sql->shared_failure = NULL;
-    sql->call_ran = sql->doomed = sql->queued = false;
-    sql->tries = 0;
+    write_list_reset(&sql->list);
+    write_order_clear(&sql->order);
+    sql->batch = (struct batch){.may_write = may_write};
+    sql->call = (struct call){.first = 0};
 }
 
 void handler_sql_trim(struct handler_sql *sql)
 {
-    map_free(&sql->by_text);
-    arena_free(&sql->arena);
-    handler_sql_batch_begin(sql, sql->may_write);
+    write_list_trim(&sql->list);
+    handler_sql_batch_begin(sql, sql->batch.may_write);
 }
 
 void handler_sql_print_name(const struct handler_sql *sql, const char *name,
@@ -107,52 +104,68 @@ void handler_sql_print_name(const struct handler_sql *sql, const char *name,
 
 bool handler_sql_may_write(const struct handler_sql *sql)
 {
-    return sql->may_write;
+    return sql->batch.may_write;
 }
 
 void handler_sql_deadline(struct handler_sql *sql, int64_t at_us)
 {
-    if (!sql->timed && at_us == 0)
-        return;
-    db_deadline(sql->db, at_us);
-    sql->timed = at_us != 0;
+    if (sql->deadline != 0 || at_us != 0)
+        db_deadline(sql->db, at_us);
+    sql->deadline = at_us;
 }
 
-/* --- calls and their undo ---------------------------------------------------
- */
+/* --- calls and their undo ------------------------------------------------- */
+
+static void reach(struct handler_sql *sql, enum reach reach)
+{
+    if (sql->reach < reach)
+        sql->reach = reach;
+}
+
+static bool is_usable(const struct handler_sql *sql)
+{
+    return sql->batch.transaction == TRANSACTION_USABLE;
+}
+
+/* A savepoint cannot undo the failure of work for several calls. */
+static void set_usable(struct handler_sql *sql, bool usable)
+{
+    if (sql->batch.transaction != TRANSACTION_FAILED)
+        sql->batch.transaction = usable ? TRANSACTION_USABLE
+                                        : TRANSACTION_CALL_FAILED;
+}
 
 void handler_sql_call_begin(struct handler_sql *sql)
 {
-    assert(sql->tries == 0);
-    sql->call_first = sql->count;
-    sql->call_ran = sql->call_wrote = sql->overflowed = false;
-    sql->guards = sql->guarded = sql->carries = false;
-    sql->refusal = NULL;
+    assert(sql->call.tries == 0);
+    sql->call = (struct call){.first = sql->list.count};
+    sql->filter.refusal = NULL;
+    write_order_call_begin(&sql->order);
 }
 
 void handler_sql_call_guard(struct handler_sql *sql)
 {
-    sql->guards = true;
+    sql->call.savepoint = SAVEPOINT_WANTED;
 }
 
 bool handler_sql_call_is_guarded(const struct handler_sql *sql)
 {
-    return sql->guarded;
+    return sql->call.savepoint == SAVEPOINT_SET;
 }
 
 bool handler_sql_call_carries(const struct handler_sql *sql)
 {
-    return sql->carries;
+    return sql->call.carries;
 }
 
 bool handler_sql_may_lock(const struct handler_sql *sql)
 {
-    return sql->count > 0 || sql->call_wrote;
+    return sql->list.count > 0 || sql->call.wrote;
 }
 
 bool handler_sql_needs_own(const struct handler_sql *sql)
 {
-    return sql->needs_own;
+    return sql->reach >= REACH_RESULTS;
 }
 
 void handler_sql_join(struct handler_sql *sql, bool on)
@@ -162,7 +175,7 @@ void handler_sql_join(struct handler_sql *sql, bool on)
 
 enum status handler_sql_require_own(struct handler_sql *sql, struct diag *diag)
 {
-    sql->needs_own = true;
+    reach(sql, REACH_RESULTS);
     if (!sql->joined)
         return STATUS_OK;
     return handler_sql_repeat(
@@ -174,33 +187,34 @@ enum status handler_sql_require_own(struct handler_sql *sql, struct diag *diag)
 
 bool handler_sql_call_wrote(const struct handler_sql *sql)
 {
-    return sql->call_wrote;
+    return sql->call.wrote;
 }
 
 enum status handler_sql_note_effect(struct handler_sql *sql, struct diag *diag)
 {
-    sql->ever_blocked = sql->call_wrote = true;
+    reach(sql, REACH_OUTSIDE);
+    sql->call.wrote = true;
     return db_lock_wait(sql->db, DB_WAIT_USUAL, diag);
 }
 
 bool handler_sql_ever_blocked(const struct handler_sql *sql)
 {
-    return sql->ever_blocked;
+    return sql->reach == REACH_OUTSIDE;
 }
 
 void handler_sql_note_overflow(struct handler_sql *sql)
 {
-    sql->overflowed = true;
+    sql->call.overflowed = true;
 }
 
 bool handler_sql_call_overflowed(const struct handler_sql *sql)
 {
-    return sql->overflowed;
+    return sql->call.overflowed;
 }
 
 bool handler_sql_call_undo(struct handler_sql *sql)
 {
-    if (sql->doomed || sql->call_ran)
+    if (!is_usable(sql) || sql->call.ran)
         return false;
     handler_sql_call_forget(sql);
     return true;
@@ -208,12 +222,11 @@ bool handler_sql_call_undo(struct handler_sql *sql)
 
 void handler_sql_call_forget(struct handler_sql *sql)
 {
-    sql->count = sql->call_first;
-    if (sql->sent > sql->count)
-        sql->sent = sql->count;
-    if (sql->ordered > sql->count)
-        sql->ordered = sql->count;
-    sql->doomed = false;
+    write_list_cut(&sql->list, sql->call.first);
+    write_order_call_undo(&sql->order);
+    if (sql->batch.ordered > sql->list.count)
+        sql->batch.ordered = sql->list.count;
+    set_usable(sql, true);
 }
 
 /* --- the order against the buffer ----------------------------------------- */
@@ -226,16 +239,42 @@ void handler_sql_set_buffer(struct handler_sql *sql,
     sql->buffer = buffer;
 }
 
+static struct handler_commands commands_of(const struct handler_sql *sql)
+{
+    return sql->buffer.self != NULL ? sql->buffer.commands(sql->buffer.self)
+                                    : (struct handler_commands){0, 0, 0};
+}
+
+static bool has_commands(const struct handler_sql *sql)
+{
+    const struct handler_commands commands = commands_of(sql);
+
+    return commands.written < commands.all;
+}
+
+static struct write_point all_writes(const struct handler_sql *sql)
+{
+    return (struct write_point){sql->list.count, commands_of(sql).all};
+}
+
 bool handler_sql_may_reorder(struct handler_sql *sql)
 {
     sql->reorders = true;
-    return sql->guards && !sql->doomed &&
-           db_savepoints(sql->db) == (sql->guarded ? 1 : 0);
+    return sql->call.savepoint != SAVEPOINT_NONE && is_usable(sql) &&
+           db_savepoints(sql->db) == (handler_sql_call_is_guarded(sql) ? 1 : 0);
 }
 
-void handler_sql_note_command(struct handler_sql *sql)
+bool handler_sql_call_has_unsent(const struct handler_sql *sql)
 {
-    sql->call_wrote = true;
+    return sql->list.count > sql->call.first &&
+           sql->list.sent < sql->list.count;
+}
+
+void handler_sql_note_command(struct handler_sql *sql, bool buffered)
+{
+    sql->call.wrote = true;
+    if (buffered)
+        write_order_add(&sql->order, WRITE_COMMAND, all_writes(sql));
 }
 
 enum status handler_sql_repeat(struct handler_sql *sql, enum status status,
@@ -245,28 +284,28 @@ enum status handler_sql_repeat(struct handler_sql *sql, enum status status,
 
     if (status == STATUS_OK)
         return status;
-    if (sql->shared_failure == NULL) {
-        sql->shared_failure = kept = arena_alloc(&sql->arena, sizeof(*kept));
-        *kept = *diag;
-        kept->status = status;
-    }
-    sql->doomed = true;
     diag->status = status;
+    if (sql->batch.transaction != TRANSACTION_FAILED) {
+        sql->batch.failure = kept = arena_alloc(&sql->list.arena,
+                                                sizeof(*kept));
+        *kept = *diag;
+    }
+    sql->batch.transaction = TRANSACTION_FAILED;
     return db_fail(sql->db, diag);
 }
 
 const struct diag *handler_sql_shared_failure(const struct handler_sql *sql)
 {
-    return sql->shared_failure;
+    return sql->batch.failure;
 }
 
 static enum status write_buffer(struct handler_sql *sql, struct diag *diag)
 {
-    if (sql->buffer.self == NULL)
-        return STATUS_OK;
-    return sql->buffer.has_writes(sql->buffer.self)
-               ? queue_before(sql, diag)
-               : sql->buffer.write_all(sql->buffer.self, diag);
+    if (has_commands(sql))
+        return queue_before(sql, diag);
+    if (sql->buffer.self != NULL)
+        sql->buffer.drop(sql->buffer.self);
+    return STATUS_OK;
 }
 
 enum status handler_sql_flush_buffer(struct handler_sql *sql, struct diag *diag)
@@ -285,16 +324,16 @@ void handler_sql_check_failure(struct handler_sql *sql, struct diag *diag)
 {
     const struct handler_buffer *buffer = &sql->buffer;
 
-    if (sql->guarded && !sql->doomed && buffer->self != NULL)
-        sql->doomed = handler_sql_repeat(sql,
-                                         buffer->cancel(buffer->self, diag),
-                                         diag) != STATUS_OK;
+    if (handler_sql_call_is_guarded(sql) && is_usable(sql) &&
+        buffer->self != NULL)
+        (void)!handler_sql_repeat(sql, buffer->cancel(buffer->self, diag),
+                                  diag);
 }
 
 /* Call it before adding an entry that may read or write any table. */
 static enum status keep_order(struct handler_sql *sql, struct diag *diag)
 {
-    sql->ordered = sql->count + 1;
+    sql->batch.ordered = sql->list.count + 1;
     return write_buffer(sql, diag);
 }
 
@@ -317,107 +356,19 @@ static enum status order_upsert(struct handler_sql *sql, const char *table,
     return traits->reach >= TRAITS_TABLES ? keep_order(sql, diag) : STATUS_OK;
 }
 
-/* --- queueing
- * ----------------------------------------------------------------- */
+/* --- queueing ------------------------------------------------------------- */
 
-static struct entry *entry_add(struct handler_sql *sql, const char *where)
+struct sql_filter *handler_sql_filter(struct handler_sql *sql)
 {
-    struct entry *entry;
-
-    if (sql->count == sql->capacity) {
-        sql->capacity = sql->capacity == 0 ? 64 : 2 * sql->capacity;
-        sql->entries = mem_grow(sql->entries, sql->capacity,
-                                sizeof(*sql->entries));
-    }
-    entry = &sql->entries[sql->count++];
-    *entry = (struct entry){.where = where};
-    return entry;
+    return &sql->filter;
 }
 
-static struct db_value keep_value(struct arena *arena,
-                                  const struct db_value *value)
-{
-    struct db_value kept = *value;
-
-    if (value->type == DB_TEXT || value->type == DB_BYTES ||
-        value->type == DB_DECIMAL)
-        kept.as.text = arena_copy(arena, value->as.text);
-    return kept;
-}
-
-/* The script may free its text when the batch ends, which in a shared or
- * pipelined transaction is before the queue is sent. */
-static size_t keep_statement(struct handler_sql *sql, struct db_sql statement)
-{
-    const size_t count = sql->by_text.count;
-    const int64_t at = map_get(&sql->by_text, statement.text);
-    bool added;
-
-    if (at != MAP_ABSENT)
-        return (size_t)at;
-    statement.text = arena_copy(&sql->arena, statement.text);
-    sql->statements = arena_grow(&sql->arena, sql->statements, count,
-                                 sizeof(statement));
-    sql->statements[count] = statement;
-    map_put(&sql->by_text, statement.text, (int64_t)count, &added);
-    return count;
-}
-
-void handler_sql_guard(struct handler_sql *sql, handler_guard_fn guard,
-                       void *arg)
-{
-    sql->guard = guard;
-    sql->guard_arg = arg;
-}
-
-void handler_sql_redirect(struct handler_sql *sql,
-                          struct sql_redirect *redirect)
-{
-    sql->redirect = redirect;
-}
-
-const char *handler_sql_call_refusal(const struct handler_sql *sql)
-{
-    return sql->refusal;
-}
-
-/* Takes the output of a redirect. Returns NULL if it was refused. */
-static const char *redirected(struct handler_sql *sql, enum status status,
-                              struct buffer *out, const struct diag *diag)
-{
-    const char *text = arena_string(&sql->arena, status == STATUS_OK
-                                                     ? buffer_text(out)
-                                                     : text_of(diag->message));
-
-    buffer_free(out);
-    if (status == STATUS_OK)
-        return text;
-    sql->refusal = text;
-    return NULL;
-}
-
-/* Returns the statement to run, or NULL if it is refused. */
 static const struct db_sql *admit(struct handler_sql *sql,
                                   const struct db_sql *statement,
                                   struct diag *diag)
 {
-    struct buffer out = BUFFER_EMPTY;
-    struct db_sql *changed;
-    const char *text;
-
-    if (sql->guard != NULL &&
-        sql->guard(sql->guard_arg, statement->text, diag) != STATUS_OK)
-        return NULL;
-    if (sql->redirect == NULL)
-        return statement;
-    text = redirected(
-        sql, sql_redirect_statement(sql->redirect, statement->text, &out, diag),
-        &out, diag);
-    if (text == NULL)
-        return NULL;
-    changed = arena_alloc(&sql->arena, sizeof(*changed));
-    *changed = db_sql_make(text_of(text), statement->origin);
-    return changed;
+    return sql_filter_statement(&sql->filter, statement, &sql->list.arena,
+                                diag);
 }
 
 enum status handler_sql_execute(struct handler_sql *sql,
@@ -425,25 +376,16 @@ enum status handler_sql_execute(struct handler_sql *sql,
                                 const struct db_value *params, size_t nparams,
                                 const char *where, struct diag *diag)
 {
-    struct entry *entry;
     enum status status;
 
-    assert(sql->may_write);
+    assert(sql->batch.may_write);
     statement = admit(sql, statement, diag);
     if (statement == NULL)
         return STATUS_INVALID;
     status = keep_order(sql, diag);
-    if (status != STATUS_OK)
-        return status;
-    entry = entry_add(sql, arena_string(&sql->arena, text_of(where)));
-    entry->statement = keep_statement(sql, *statement);
-    entry->nparams = nparams;
-    entry->params = arena_alloc(&sql->arena,
-                                nparams * sizeof(*entry->params) + 1);
-    for (size_t i = 0; i < nparams; i++)
-        entry->params[i] = keep_value(&sql->arena, &params[i]);
-    sql->shapes = NULL;
-    return STATUS_OK;
+    if (status == STATUS_OK)
+        write_list_add_statement(&sql->list, statement, params, nparams, where);
+    return status;
 }
 
 enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
@@ -452,105 +394,77 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
                                size_t nvalues, handler_where_fn where,
                                void *arg, struct diag *diag)
 {
-    struct buffer out = BUFFER_EMPTY;
+    struct write_upsert upsert = {table,   keys,  values, nkeys,
+                                  nvalues, where, arg};
     /* An error is reported only for a call whose statements are sent alone.
      * Upserts of different lines then stay apart, so that it names its line. */
-    const bool alone = sql->sent >= sql->call_first;
-    char line[WHERE_SIZE];
+    const bool alone = sql->list.sent >= sql->call.first;
     struct upsert_shape *shape;
-    struct entry *entry;
     enum status status;
 
-    assert(sql->may_write);
-    if (sql->redirect != NULL)
-        table = redirected(
-            sql, sql_redirect_table(sql->redirect, text_of(table), &out, diag),
-            &out, diag);
-    if (table == NULL)
+    assert(sql->batch.may_write);
+    upsert.table = sql_filter_table(&sql->filter, table, &sql->list.arena,
+                                    diag);
+    if (upsert.table == NULL)
         return STATUS_INVALID;
-    if (alone)
-        where(arg, line, sizeof(line));
-    status = upsert_shape_of(&sql->shapes, &sql->arena, table, keys, nkeys,
-                             values, nvalues, alone ? line : NULL, &shape,
-                             diag);
+    status = write_list_shape(&sql->list, &upsert, alone, &shape, diag);
+    if (status == STATUS_OK)
+        status = order_upsert(sql, upsert.table, diag);
     if (status != STATUS_OK)
         return status;
-    for (size_t i = 0; i < nkeys; i++)
-        if (keys[i].value.type == DB_NULL)
-            return diag_set(diag, STATUS_INVALID,
-                            "key column '%s' of an upsert may not be nil",
-                            keys[i].column);
-    status = order_upsert(sql, table, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (shape->where == NULL) {
-        where(arg, line, sizeof(line));
-        shape->where = arena_string(&sql->arena, text_of(line));
-    }
-    entry = entry_add(sql, shape->where);
-    entry->upsert = &shape->table;
-    entry->params = arena_alloc(&sql->arena,
-                                (nkeys + nvalues) * sizeof(*entry->params));
-    for (size_t i = 0; i < nkeys; i++)
-        entry->params[i] = keep_value(&sql->arena, &keys[i].value);
-    for (size_t i = 0; i < nvalues; i++)
-        entry->params[nkeys + i] = keep_value(&sql->arena, &values[i].value);
+    write_list_add_upsert(&sql->list, &upsert, shape);
+    if (sql->reorders)
+        write_order_add(&sql->order, WRITE_ROW, all_writes(sql));
     return STATUS_OK;
 }
 
-/* --- sending
- * -------------------------------------------------------------------- */
+/* --- sending -------------------------------------------------------------- */
 
-/* Queues the upserts up to the next statement. */
-static enum status send_upserts(struct handler_sql *sql, size_t end,
-                                struct diag *diag)
+static enum status write_commands(struct handler_sql *sql, size_t end,
+                                  struct diag *diag)
 {
-    struct upsert_plan *plan = upsert_plan_new(sql->db, &sql->arena);
+    if (sql->buffer.self == NULL)
+        return STATUS_OK;
+    return handler_sql_repeat(
+        sql, sql->buffer.write(sql->buffer.self, end, diag), diag);
+}
+
+/* Queues the entries before `end`, and the commands that must precede them. */
+static enum status send_rows(struct handler_sql *sql, struct write_point end,
+                             struct diag *diag)
+{
     enum status status = STATUS_OK;
 
-    while (status == STATUS_OK && sql->sent < end &&
-           sql->entries[sql->sent].upsert != NULL) {
-        const struct entry *e = &sql->entries[sql->sent];
+    while (status == STATUS_OK && sql->list.sent < end.rows) {
+        const struct write_point next = write_order_next(
+            &sql->order,
+            (struct write_point){sql->list.sent, commands_of(sql).written},
+            end);
 
-        status = upsert_plan_add(plan, e->upsert, e->params,
-                                 (int64_t)sql->sent++, diag);
+        status = next.rows > sql->list.sent
+                     ? write_list_send(&sql->list, sql->db, next.rows, diag)
+                     : write_commands(sql, next.commands, diag);
     }
-    if (status == STATUS_OK)
-        status = upsert_plan_queue(plan, diag);
-    upsert_plan_free(plan);
     return status;
 }
 
-static enum status send_to(struct handler_sql *sql, size_t end,
-                           struct diag *diag)
+static enum status send_writes(struct handler_sql *sql, struct write_point end,
+                               struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    enum status status = send_rows(sql, end, diag);
 
-    sql->shapes = NULL;
-    while (status == STATUS_OK && sql->sent < end) {
-        const struct entry *e = &sql->entries[sql->sent];
-
-        if (e->upsert != NULL)
-            status = send_upserts(sql, end, diag);
-        else
-            status = db_queue(sql->db,
-                              DB_BIND_N(&sql->statements[e->statement],
-                                        e->params, e->nparams),
-                              DB_ANY_ROWS, (int64_t)sql->sent++, diag);
-    }
-    return status;
+    return status == STATUS_OK ? write_commands(sql, end.commands, diag)
+                               : status;
 }
 
 enum status handler_sql_send(struct handler_sql *sql, struct diag *diag)
 {
-    return send_to(sql, sql->count, diag);
+    return send_rows(sql, all_writes(sql), diag);
 }
 
 const char *handler_sql_where(const struct handler_sql *sql, int64_t tag)
 {
-    if (tag < 0 || (size_t)tag >= sql->count)
-        return "";
-    return sql->entries[tag].where;
+    return write_list_where(&sql->list, tag);
 }
 
 /* Takes the status of a statement that may have sent queued ones, and names the
@@ -560,47 +474,57 @@ static enum status note(struct handler_sql *sql, enum status status,
 {
     const char *where = handler_sql_where(sql, db_failed_tag(sql->db));
 
-    if (status != STATUS_OK && !sql->doomed && *where != '\0')
+    if (status == STATUS_OK)
+        return status;
+    if (is_usable(sql) && *where != '\0')
         diag_wrap(diag, "%s", where);
-    sql->doomed |= status != STATUS_OK; /* until a rollback to a savepoint */
+    set_usable(sql, false);
     return status;
 }
 
-/* Moves all statements to the connection's queue, so that they precede an
- * immediate one. The call's savepoint separates them from those of earlier
- * calls. */
+/* Queues the work of the earlier calls, and then the call's savepoint. */
+static enum status set_savepoint(struct handler_sql *sql, struct diag *diag)
+{
+    enum status status;
+
+    sql->call.carries = sql->joined || sql->list.sent < sql->call.first ||
+                        (sql->batch.queued &&
+                         db_queue_has_statements(sql->db)) ||
+                        has_commands(sql);
+    sql->batch.queued = true;
+    status = send_writes(
+        sql, (struct write_point){sql->call.first, commands_of(sql).earlier},
+        diag);
+    if (status == STATUS_OK)
+        status = db_savepoint_queue(sql->db, diag);
+    if (status == STATUS_OK)
+        sql->call.savepoint = SAVEPOINT_SET;
+    return status;
+}
+
+/* Moves all statements and commands to the connection's queue, so that they
+ * precede an immediate statement. */
 static enum status queue_before(struct handler_sql *sql, struct diag *diag)
 {
-    const struct handler_buffer *buffer = &sql->buffer;
     enum status status = STATUS_OK;
 
-    if (sql->count > sql->call_first && sql->sent < sql->count)
-        sql->call_ran = sql->call_wrote = true;
-    if (sql->guards && !sql->guarded) {
-        sql->carries = sql->joined || sql->sent < sql->call_first ||
-                       (sql->queued && db_queue_has_statements(sql->db)) ||
-                       (buffer->self != NULL &&
-                        buffer->has_writes(buffer->self));
-        sql->queued = true;
-        status = send_to(sql, sql->call_first, diag);
-        if (status == STATUS_OK && buffer->self != NULL)
-            status = handler_sql_repeat(
-                sql, buffer->write_earlier(buffer->self, diag), diag);
-        if (status == STATUS_OK)
-            status = db_savepoint_queue(sql->db, diag);
-        sql->guarded = status == STATUS_OK;
-    }
+    if (handler_sql_call_has_unsent(sql))
+        sql->call.ran = sql->call.wrote = true;
+    if (sql->call.savepoint == SAVEPOINT_WANTED)
+        status = set_savepoint(sql, diag);
     if (status == STATUS_OK)
-        status = handler_sql_send(sql, diag);
-    if (status == STATUS_OK && buffer->self != NULL)
-        status = handler_sql_repeat(sql, buffer->write_all(buffer->self, diag),
-                                    diag);
+        status = send_writes(sql, all_writes(sql), diag);
+    if (status == STATUS_OK && sql->buffer.self != NULL) {
+        sql->buffer.drop(sql->buffer.self);
+        write_order_clear(&sql->order);
+    }
     return note(sql, status, diag);
 }
 
 enum status handler_sql_ahead(struct handler_sql *sql, struct diag *diag)
 {
-    return sql->sent < sql->ordered ? queue_before(sql, diag) : STATUS_OK;
+    return sql->list.sent < sql->batch.ordered ? queue_before(sql, diag)
+                                               : STATUS_OK;
 }
 
 enum status handler_sql_ahead_done(struct handler_sql *sql, enum status status,
@@ -609,8 +533,9 @@ enum status handler_sql_ahead_done(struct handler_sql *sql, enum status status,
     const int64_t tag = db_failed_tag(sql->db);
 
     /* The call's savepoint can undo the failure of its own statement. */
-    return sql->guarded && tag >= (int64_t)sql->call_first &&
-                   tag < (int64_t)sql->count
+    return handler_sql_call_is_guarded(sql) &&
+                   tag >= (int64_t)sql->call.first &&
+                   tag < (int64_t)sql->list.count
                ? note(sql, status, diag)
                : handler_sql_repeat(sql, status, diag);
 }
@@ -622,14 +547,15 @@ enum status handler_sql_update(struct handler_sql *sql,
 {
     enum status status;
 
-    assert(sql->may_write);
+    assert(sql->batch.may_write);
     statement = admit(sql, statement, diag);
     if (statement == NULL)
         return STATUS_INVALID;
     status = queue_before(sql, diag);
     if (status != STATUS_OK)
         return status;
-    sql->needs_own = sql->call_ran = sql->call_wrote = true;
+    reach(sql, REACH_RESULTS);
+    sql->call.ran = sql->call.wrote = true;
     return note(sql,
                 db_execute(sql->db, DB_BIND_N(statement, params, nparams),
                            affected, diag),
@@ -641,7 +567,7 @@ enum status handler_sql_other(struct handler_sql *sql, struct diag *diag)
     enum status status = queue_before(sql, diag);
 
     if (status == STATUS_OK)
-        sql->call_ran = sql->call_wrote = true;
+        sql->call.ran = sql->call.wrote = true;
     return status;
 }
 
@@ -684,10 +610,10 @@ enum status handler_sql_read(struct handler_sql *sql,
         return STATUS_INVALID;
     reading = *statement;
     reading.large = true; /* limits.memory counts only rows that reach Lua */
-    reading.reads = !sql->may_write || !changes_state(statement->text);
-    sql->call_wrote |= !reading.reads;
-    if (sql->may_write)
-        sql->call_ran = true; /* INSERT ... RETURNING is a query, too */
+    reading.reads = !sql->batch.may_write || !changes_state(statement->text);
+    sql->call.wrote |= !reading.reads;
+    if (sql->batch.may_write)
+        sql->call.ran = true; /* INSERT ... RETURNING is a query, too */
     else
         reading.origin = DB_SCRIPT_READ;
     return note(
@@ -701,12 +627,11 @@ enum status handler_sql_query(struct handler_sql *sql,
                               const struct db_value *params, size_t nparams,
                               struct db_rows **rows, struct diag *diag)
 {
-    sql->needs_own = true;
+    reach(sql, REACH_RESULTS);
     return handler_sql_read(sql, statement, params, nparams, rows, diag);
 }
 
-/* --- ctx:try
- * ---------------------------------------------------------------------- */
+/* --- ctx:try -------------------------------------------------------------- */
 
 enum status handler_sql_flush(struct handler_sql *sql, struct diag *diag)
 {
@@ -714,7 +639,8 @@ enum status handler_sql_flush(struct handler_sql *sql, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    sql->needs_own = sql->call_ran = true;
+    reach(sql, REACH_RESULTS);
+    sql->call.ran = true;
     return note(sql, db_flush_statements(sql->db, diag), diag);
 }
 
@@ -722,17 +648,19 @@ enum status handler_sql_try(struct handler_sql *sql, struct diag *diag)
 {
     /* The block must not run after a failed statement of its own call. One of
      * an earlier call fails the whole transaction, so its result can wait. */
-    const bool is_first = sql->guards && !sql->guarded && !sql->call_wrote &&
-                          sql->count == sql->call_first;
+    const bool is_first = sql->call.savepoint == SAVEPOINT_WANTED &&
+                          !sql->call.wrote &&
+                          sql->list.count == sql->call.first;
     enum status status = is_first ? queue_before(sql, diag)
                                   : handler_sql_flush(sql, diag);
 
     if (status != STATUS_OK)
         return status;
-    sql->needs_own = sql->call_ran = true;
+    reach(sql, REACH_RESULTS);
+    sql->call.ran = true;
     status = db_savepoint_queue(sql->db, diag);
     if (status == STATUS_OK)
-        sql->tries++;
+        sql->call.tries++;
     return note(sql, status, diag);
 }
 
@@ -741,8 +669,8 @@ enum status handler_sql_try_end(struct handler_sql *sql, bool keep,
 {
     enum status status = STATUS_OK;
 
-    assert(sql->tries > 0);
-    sql->tries--;
+    assert(sql->call.tries > 0);
+    sql->call.tries--;
     if (keep)
         status = handler_sql_flush(sql, diag);
     if (keep && status == STATUS_OK)
@@ -750,8 +678,9 @@ enum status handler_sql_try_end(struct handler_sql *sql, bool keep,
     if (keep)
         return status;
     /* drop the unsent statements queued inside the block, then roll back */
-    sql->count = sql->sent;
+    write_list_cut(&sql->list, sql->list.sent);
+    write_order_clear(&sql->order);
     status = db_rollback_to(sql->db, diag);
-    sql->doomed = status != STATUS_OK;
+    set_usable(sql, status == STATUS_OK);
     return status;
 }

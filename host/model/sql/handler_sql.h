@@ -11,9 +11,9 @@
 #define HOST_MODEL_SQL_HANDLER_SQL_H
 
 #include "driver/db/db.h"
+#include "model/sql/sql_filter.h"
 
 struct handler_sql;
-struct sql_redirect; /* model/sql/sql_redirect.h */
 
 /** A column of ctx:upsert, which is set or, with moontide.add, incremented. */
 struct handler_value {
@@ -58,12 +58,12 @@ enum status handler_sql_read(struct handler_sql *sql,
                              const struct db_value *params, size_t nparams,
                              struct db_rows **rows,
                              struct diag *diag) MUST_CHECK;
+/** Writes the caller's "script:line". Called only if the location is needed. */
+typedef void (*handler_where_fn)(void *arg, char *out, size_t size);
 /**
  * The caller sorts `keys` and `values` by column name, so that the same upsert
  * always has the same shape. INVALID for a bad name, a NULL key or no key.
  */
-/** Writes the caller's "script:line". Called only if the location is needed. */
-typedef void (*handler_where_fn)(void *arg, char *out, size_t size);
 enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
                                const struct handler_value *keys, size_t nkeys,
                                const struct handler_value *values,
@@ -139,21 +139,29 @@ void handler_sql_note_overflow(struct handler_sql *sql);
 bool handler_sql_call_overflowed(const struct handler_sql *sql);
 /**
  * Moves all statements to the connection's queue, tagged with their index in
- * the batch.
+ * the batch. It writes the buffered commands that must precede one of them; see
+ * model/sql/write_order.h.
  */
 enum status handler_sql_send(struct handler_sql *sql,
                              struct diag *diag) MUST_CHECK;
 /** Returns the "script:line" of the statement with this tag, or "". */
 const char *handler_sql_where(const struct handler_sql *sql, int64_t tag);
 
+/** Counts of a buffer's commands. `earlier` is those before the current call.
+ */
+struct handler_commands {
+    size_t written, earlier, all;
+};
+
 /** Work of the batch that the handler's statements must not overtake; see
  * model/effect/read_ahead.h. */
 struct handler_buffer {
     void *self;
-    bool (*has_writes)(const void *self);
-    enum status (*write_earlier)(void *self, struct diag *diag); /* calls */
-    enum status (*write_all)(void *self,
-                             struct diag *diag); /* and drops its rows */
+    struct handler_commands (*commands)(const void *self);
+    /* Writes the unwritten commands among the first `count`. */
+    enum status (*write)(void *self, size_t count, struct diag *diag);
+    /* Drops the rows and commands, after all commands were written. */
+    void (*drop)(void *self);
     /* Cancels a guarded call's writes, and checks the rows that it used. */
     enum status (*cancel)(void *self, struct diag *diag);
 };
@@ -169,8 +177,11 @@ enum status handler_sql_ahead(struct handler_sql *sql,
                               struct diag *diag) MUST_CHECK;
 enum status handler_sql_ahead_done(struct handler_sql *sql, enum status status,
                                    struct diag *diag) MUST_CHECK;
-/** Counts a buffered command for handler_sql_call_wrote. */
-void handler_sql_note_command(struct handler_sql *sql);
+/** Whether the call has queued a statement that is not sent yet. */
+bool handler_sql_call_has_unsent(const struct handler_sql *sql);
+/** Call it after a command was decided ahead of its append. `buffered`: it is
+ * now the buffer's last command. */
+void handler_sql_note_command(struct handler_sql *sql, bool buffered);
 /** Empties the buffer, before an effect outside the database. */
 enum status handler_sql_flush_buffer(struct handler_sql *sql,
                                      struct diag *diag) MUST_CHECK;
@@ -184,18 +195,7 @@ enum status handler_sql_repeat(struct handler_sql *sql, enum status status,
 /** That failure, or NULL. */
 const struct diag *handler_sql_shared_failure(const struct handler_sql *sql);
 
-/** Installs `guard`, which can refuse the text of any later statement with
- * INVALID. */
-typedef enum status (*handler_guard_fn)(void *arg, struct text statement,
-                                        struct diag *diag);
-void handler_sql_guard(struct handler_sql *sql, handler_guard_fn guard,
-                       void *arg);
-
-/** Passes all later SQL through `redirect`, which is borrowed. */
-void handler_sql_redirect(struct handler_sql *sql,
-                          struct sql_redirect *redirect);
-/** Why the redirect refused SQL of the current call, or NULL. The script may
- * have caught that error. */
-const char *handler_sql_call_refusal(const struct handler_sql *sql);
+/** The filter of all later SQL. Each call resets its `refusal`. */
+struct sql_filter *handler_sql_filter(struct handler_sql *sql);
 
 #endif

@@ -9,6 +9,7 @@
 #include "model/sql/handler_sql.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
+#include "script/call/ctx_wait.h"
 #include "script/call/dispatch_result.h"
 #include "script/call/mistake.h"
 #include "script/call/queued.h"
@@ -210,11 +211,14 @@ static int emit_typed(struct handler_code *code, lua_State *L,
     if (effects_make_typed(effects, from, &event, &diag) != STATUS_OK)
         return luaL_error(L, "ctx:emit: %s", diag.message);
     queued_add(code, L, size_of(from));
+    ctx_wait_begin(code, L);
     status = from->has_id ? STATUS_OK : pin_id(code, L, &event, &diag);
-    if (status != STATUS_OK)
+    if (handler_sql_other_done(code->call->sql, status, &diag) != STATUS_OK) {
+        ctx_wait_end(code, L);
         return lua_call_raise_host(L, &diag);
+    }
     status = effects_deliver(effects, code->call->sql, &event, &failure, &diag);
-    limits_spent(L);
+    ctx_wait_end(code, L);
     if (status != STATUS_FAILED)
         return status == STATUS_OK
                    ? 0
@@ -405,14 +409,13 @@ int ctx_effect_dispatch(lua_State *L)
     push_metadata(code, L, 6, "dispatch");
     command.metadata = ctx_option_json(code, L, lua_gettop(L), "dispatch",
                                        "metadata");
-    limits_check(L);
-    handler_sql_deadline(code->call->sql, limits_of(L)->deadline);
+    ctx_wait_begin(code, L);
     at_once = returns_events && !dispatch_result_may_wait(code);
     status = effects_dispatch(
         effects, code->call->sql,
         &(struct effects_command){command, at_once, &delivery}, &outcome,
         &failure, &diag);
-    limits_spent(L);
+    ctx_wait_end(code, L);
     if (status != STATUS_OK)
         return raise_failed(code, L, status, &failure, &diag);
     if (outcome.rejected)
@@ -475,7 +478,7 @@ static bool push_read_ahead(struct handler_code *code, lua_State *L,
         effects_read_ahead(code->call->effects), table, key, &state, &done,
         &diag);
 
-    limits_spent(L);
+    ctx_wait_end(code, L);
     if (status != STATUS_OK)
         lua_call_raise_host(L, &diag);
     if (done && state.data == NULL)
@@ -502,8 +505,7 @@ int ctx_effect_read(lua_State *L)
     if (!text_utf8_valid(text) || memchr(text.data, '\0', text.len) != NULL)
         return luaL_error(L, "ctx:read: the key is not valid UTF-8 without NUL "
                              "characters");
-    limits_check(L);
-    handler_sql_deadline(code->call->sql, limits_of(L)->deadline);
+    ctx_wait_begin(code, L);
     if (push_read_ahead(code, L, d->table, text))
         return 1;
     buffer_clear(&code->scratch);
@@ -516,13 +518,14 @@ int ctx_effect_read(lua_State *L)
                       &diag) != STATUS_OK)
         return luaL_error(L, "ctx:read: %s", diag.message);
     key = db_text_value(text);
+    ctx_wait_begin(code, L);
     if (handler_sql_read(code->call->sql, &statement->sql, &key, 1, &code->rows,
                          &diag) != STATUS_OK) {
-        limits_spent(L);
+        ctx_wait_end(code, L);
         return lua_call_raise_host(L, &diag);
     }
     push_state(code, L, &diag);
-    limits_spent(L);
+    ctx_wait_end(code, L);
     handler_code_close_rows(code);
     return 1;
 }

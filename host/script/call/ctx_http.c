@@ -6,6 +6,7 @@
 #include "script/call/ctx_effect.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
+#include "script/call/ctx_wait.h"
 #include "script/value/json_codec.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/pending_table.h"
@@ -440,6 +441,18 @@ int ctx_http_finish(struct handler_code *code, lua_State *L)
     return 0;
 }
 
+static void write_commands(struct handler_code *code, lua_State *L)
+{
+    struct diag diag;
+    enum status status;
+
+    ctx_wait_resume(code, L);
+    status = handler_sql_flush_buffer(code->call->sql, &diag);
+    ctx_wait_end(code, L);
+    if (status != STATUS_OK)
+        lua_call_raise_host(L, &diag);
+}
+
 static struct http_transfer *
 find_or_start(struct handler_code *code, lua_State *L, struct journal *journal,
               const struct http_request *request, struct journal_site site)
@@ -529,12 +542,11 @@ int ctx_http(lua_State *L)
      * the result of a write, which a second run would not repeat. */
     site.blocks = journal == NULL || scope->depth > 0 ||
                   handler_sql_call_wrote(code->call->sql);
-    handler_sql_deadline(code->call->sql,
-                         site.blocks ? limits_of(L)->deadline : 0);
     /* A suspended handler runs again in a new transaction. */
-    if (site.blocks &&
-        handler_sql_flush_buffer(code->call->sql, &diag) != STATUS_OK)
-        return lua_call_raise_host(L, &diag);
+    if (site.blocks)
+        write_commands(code, L);
+    else
+        handler_sql_deadline(code->call->sql, 0);
     left = limits_of(L)->deadline - clock_monotonic();
     if (site.blocks && request.timeout_us > left)
         request.timeout_us = left > 0 ? left : 0;

@@ -3,6 +3,7 @@
 #include "engine/core/attempt_slot.h"
 #include "model/effect/effects.h"
 #include "script/call/ctx_internal.h"
+#include "script/call/ctx_wait.h"
 #include "script/call/queued.h"
 #include "script/value/json_tags.h"
 #include "script/value/native.h"
@@ -40,21 +41,6 @@ static struct handler_sql *check_sql(struct handler_code *code, lua_State *L,
     return code->call->sql;
 }
 
-/* Applies the call's deadline to an immediate statement. Call `waited` after
- * the statement. */
-static void watch(struct handler_code *code, lua_State *L)
-{
-    limits_check(L);
-    handler_sql_deadline(code->call->sql, limits_of(L)->deadline);
-    attempt_slot_wait(code->slot, true);
-}
-
-static void waited(struct handler_code *code, lua_State *L)
-{
-    attempt_slot_wait(code->slot, false);
-    limits_spent(L);
-}
-
 static struct handler_sql *check_write(struct handler_code *code, lua_State *L,
                                        const char *method)
 {
@@ -65,10 +51,23 @@ static struct handler_sql *check_write(struct handler_code *code, lua_State *L,
                    "ctx:%s is not available in a projection with state, "
                    "which may only query; use moontide.sql_projection",
                    method);
-    /* Even a queued statement may first send the batch's commands. */
-    if (code->call->effects != NULL)
-        handler_sql_deadline(sql, limits_of(L)->deadline);
     return sql;
+}
+
+/* Even a queued write may first send the batch's commands. Without effects, it
+ * never waits. */
+static void queue_begin(struct handler_code *code, lua_State *L)
+{
+    if (code->call->effects != NULL)
+        ctx_wait_begin(code, L);
+}
+
+static int queue_end(struct handler_code *code, lua_State *L,
+                     enum status status, const struct diag *diag)
+{
+    if (code->call->effects != NULL)
+        ctx_wait_end(code, L);
+    return status == STATUS_OK ? 0 : raise(code, L, diag);
 }
 
 /* --- statements ------------------------------------------------------------
@@ -146,10 +145,11 @@ int ctx_sql_execute(lua_State *L)
         bytes += queued_value_size(&code->parameters[i]);
     queued_add(code, L, bytes);
     lua_call_where(L, where);
-    if (handler_sql_execute(sql, &statement->sql, code->parameters, nparams,
-                            where, &diag) != STATUS_OK)
-        return raise(code, L, &diag);
-    return 0;
+    queue_begin(code, L);
+    return queue_end(code, L,
+                     handler_sql_execute(sql, &statement->sql, code->parameters,
+                                         nparams, where, &diag),
+                     &diag);
 }
 
 /* ctx:update(sql, ...) -> number of rows */
@@ -164,10 +164,10 @@ int ctx_sql_update(lua_State *L)
     enum status status;
 
     statement = check_statement(code, L, "update", &nparams);
-    watch(code, L);
+    ctx_wait_begin(code, L);
     status = handler_sql_update(sql, &statement->sql, code->parameters, nparams,
                                 &affected, &diag);
-    waited(code, L);
+    ctx_wait_end(code, L);
     if (status != STATUS_OK)
         return raise(code, L, &diag);
     lua_pushnumber(L, (lua_Number)affected);
@@ -181,7 +181,7 @@ static bool next_row(struct handler_code *code, lua_State *L)
     enum status status = db_next(code->rows, &more, &diag);
 
     if (handler_sql_other_done(code->call->sql, status, &diag) != STATUS_OK) {
-        waited(code, L);
+        ctx_wait_end(code, L);
         handler_code_close_rows(code);
         raise(code, L, &diag);
     }
@@ -218,7 +218,7 @@ static void push_rows(struct handler_code *code, lua_State *L)
         }
         lua_rawseti(L, list, count);
     }
-    waited(code, L);
+    ctx_wait_end(code, L);
 }
 
 /* A batch writes its states at the end, so a query of the projection's own
@@ -248,12 +248,12 @@ int ctx_sql_query(lua_State *L)
     statement = check_statement(code, L, "query", &nparams);
     if (!handler_sql_may_write(sql))
         refuse_own_table(code, L);
-    watch(code, L);
+    ctx_wait_begin(code, L);
     status = handler_sql_query(sql, &statement->sql, code->parameters, nparams,
                                &code->rows, &diag);
     limits_spent(L);
     if (status != STATUS_OK) {
-        waited(code, L);
+        ctx_wait_end(code, L);
         return raise(code, L, &diag);
     }
     push_rows(code, L); /* may still wait for rows */
@@ -367,10 +367,11 @@ int ctx_sql_upsert(lua_State *L)
                               "moontide.add",
                               keys[i].column);
     queued_add(code, L, size_of(keys, nkeys) + size_of(values, nvalues));
-    if (handler_sql_upsert(sql, table, keys, nkeys, values, nvalues,
-                           upsert_where, L, &diag) != STATUS_OK)
-        return raise(code, L, &diag);
-    return 0;
+    queue_begin(code, L);
+    return queue_end(code, L,
+                     handler_sql_upsert(sql, table, keys, nkeys, values,
+                                        nvalues, upsert_where, L, &diag),
+                     &diag);
 }
 
 /* --- try --------------------------------------------------------------------
@@ -465,9 +466,9 @@ int ctx_sql_try(lua_State *L)
         return luaL_error(L, "ctx:try takes a function, not a %s",
                           value_type_name(L, 2));
     lua_settop(L, 2);
-    watch(code, L);
+    ctx_wait_begin(code, L);
     status = handler_sql_try(sql, &diag);
-    waited(code, L);
+    ctx_wait_end(code, L);
     if (status != STATUS_OK)
         return raise(code, L, &diag);
     asked = asked_so_far(code);
@@ -478,8 +479,9 @@ int ctx_sql_try(lua_State *L)
         return give_up(code, L, &asked, &failure);
     }
     /* Its savepoint must still be open if a queued statement fails. */
+    ctx_wait_resume(code, L);
     status = handler_sql_flush(sql, &diag);
-    waited(code, L);
+    ctx_wait_end(code, L);
     if (status != STATUS_OK) {
         failure = (struct lua_failure){.outcome = LUA_CALL_HOST, .host = diag};
         snprintf(failure.message, sizeof(failure.message), "%s", diag.message);

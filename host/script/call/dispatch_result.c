@@ -2,6 +2,7 @@
 
 #include "model/aggregate/event_place.h"
 #include "model/effect/effects.h"
+#include "script/call/ctx_wait.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_tags.h"
@@ -52,12 +53,12 @@ static void locate_in_handler(struct handler_code *code, lua_State *L,
     struct diag diag;
     enum status status;
 
-    handler_sql_deadline(sql, limits_of(L)->deadline);
+    ctx_wait_resume(code, L);
     status = write_buffer(code, L, &diag);
     if (status == STATUS_OK)
         status = handler_sql_other_done(
             sql, event_place_find(db, c->places, c->count, &diag), &diag);
-    limits_spent(L);
+    ctx_wait_end(code, L);
     if (status == STATUS_OK)
         return;
     if (code->fault.where[0] == '\0')

@@ -126,6 +126,20 @@ dialect.each(function(database)
       end
     end)
 
+    it("answers with the stored events if concurrent commands take different paths", function()
+      api:stop()
+      app:write("handlers/spec.lua", (http.HANDLERS:gsub("nothing = function%(%) end",
+        'give = function(_, args) return moontide.event("Added", { by = 1 }, args) end')))
+      api = http.serve(app)
+      local function request(i)
+        local path, key = "/v1/commands/counter/K" .. i, { ["Idempotency-Key"] = "key-" .. i }
+        return path .. (i % 2 == 0 and "/add" or "/give"), i % 2 == 0 and { by = 1 } or { aggregate_id = "L" .. i }, key
+      end
+      local codes, answers = together(12, request)
+      assert.same({ [200] = 12 }, codes)
+      for i, answer in ipairs(answers) do assert.same(api:post(request(i)).json.events, answer.json.events) end
+    end)
+
     it("reads its own writes, also from idle partitions", function()
       for i = 1, 8 do
         local written = api:post("/v1/events", added("K" .. i))

@@ -210,7 +210,8 @@ static enum status open_sql(struct scratch_projection *s, struct diag *diag)
                          d->tables_file);
     s->sql = sql_projection_new(d, script_handler(app->script), s->db, NULL);
     s->applier = sql_projection_applier(s->sql);
-    handler_sql_guard(sql_projection_sql(s->sql), confine, s);
+    *handler_sql_filter(sql_projection_sql(s->sql)) = (struct sql_filter){
+        .guard = confine, .guard_arg = s};
     return d->resettable ? reset(s, diag) : STATUS_OK;
 }
 

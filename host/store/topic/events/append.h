@@ -33,6 +33,7 @@ struct append_event {
     uint64_t id_tail; /* unless 0, the last 56 bits of that UUIDv7 */
     bool has_occurred_at;
     int64_t occurred_at;
+    int64_t decided_at; /* unless 0, it replaces append_options.now_us */
     int occurred_nanos; /* stored only for typed events */
     /** Checked against the stream just before this event, including earlier
      * events of the same call. APPEND_NONE requires an empty stream. */
@@ -45,6 +46,7 @@ struct append_result {
     struct uuid id;
     int64_t sequence;
     int64_t position;
+    int64_t occurred_at;
     bool repeated; /* already stored, with the same content */
 };
 

@@ -33,7 +33,9 @@ static void start_items(struct append_call *call)
                               call->count * sizeof(*call->items));
     for (size_t i = 0; i < call->count; i++) {
         call->items[i] = (struct append_item){.same_as = APPEND_NOWHERE};
-        call->results[i] = (struct append_result){.id = call->events[i].id};
+        call->results[i] = (struct append_result){
+            .id = call->events[i].id,
+            .occurred_at = append_time(call, &call->events[i])};
     }
 }
 

@@ -83,7 +83,9 @@ static inline bool append_is_new(const struct append_item *item)
 static inline int64_t append_time(const struct append_call *call,
                                   const struct append_event *event)
 {
-    return event->has_occurred_at ? event->occurred_at : call->options->now_us;
+    if (event->has_occurred_at)
+        return event->occurred_at;
+    return event->decided_at != 0 ? event->decided_at : call->options->now_us;
 }
 
 /**

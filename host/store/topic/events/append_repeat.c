@@ -83,6 +83,7 @@ static enum status on_stored(void *arg, size_t index, struct db_rows *row,
         was.key = db_get_text(row, STORED(CAPTURE_KEY));
     }
     result->position = db_get_int64(row, STORED(TOPIC_POSITION));
+    result->occurred_at = was.occurred_at;
     result->repeated = true;
     call->items[event].stored = true;
     if (!call->options->any_content)
