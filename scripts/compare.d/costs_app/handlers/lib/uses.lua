@@ -44,6 +44,15 @@ function uses.read_dispatch_upsert(ctx, key, order)
   uses.upsert(ctx, key)
 end
 
+function uses.upsert_dispatch(ctx, key, order)
+  uses.upsert(ctx, key)
+  uses.dispatch(ctx, key, order)
+end
+
+function uses.rare_dispatch(ctx, key, order)
+  if order.n % 20 == 9 then uses.dispatch(ctx, key, order) end
+end
+
 function uses.query_upsert_publish(ctx, key)
   uses.query(ctx, key)
   uses.upsert(ctx, key)
