@@ -14,7 +14,8 @@ local once = { attempts = 1 }
 return { m.aggregate "stock" { apply = { Taken = function() end },
     commands = { take = function() return m.event "Taken" end } },
   m.projection "items" { on = { Put = function() end } }, m.publisher "out" { to = "stdout:" },
-  m.event_type "Job" { store = "typed", fields = {} }, m.event_type "Inner" { store = "typed", recorded = true, fields = {} },
+  m.event_type "Job" { store = "typed", fields = {} },
+  m.event_type "Inner" { store = "typed", recorded = true, fields = {} },
   m.listener "inner" { delivery = "sync", on = { Inner = function() end } }, %s }]]
 
 local READER = 'start = "beginning", retry = once, on_error = "dead_letter"'
@@ -50,8 +51,8 @@ dialect.each(function(database)
       local app = application.new { database = database, config = ("limits = { time = %q }"):format(limit) }
       finally(function() app:close() end)
       local script = case[4] and SCRIPT:gsub("ctx:execute%(%%q%)", function() return case[4] end) or SCRIPT
-      app:write("handlers/work.lua", script:format(("INSERT INTO slow SELECT m FROM (%s) AS e"):format(app.db:endless()),
-        case[3], CONSUMERS[case[1]]))
+      local slow = ("INSERT INTO slow SELECT m FROM (%s) AS e"):format(app.db:endless())
+      app:write("handlers/work.lua", script:format(slow, case[3], CONSUMERS[case[1]]))
       app.db:execute "CREATE TABLE slow (m BIGINT PRIMARY KEY)"
       if case[1] == "job" then
         app:ok("emit", app:write("job.ndjson", '{"type":"Job","payload":{}}\n'))

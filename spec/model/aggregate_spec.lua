@@ -144,7 +144,8 @@ dialect.each(function(database)
 
     it("answers with the stored time of an event that is stored under its id already", function()
       start((account():gsub("nothing = function%(%) end", [[again = function(_, args)
-        return moontide.event("account.Noted", {}, { id = args.id, metadata = { causation_id = "c", correlation_id = "c" } })
+        local metadata = { causation_id = "c", correlation_id = "c" }
+        return moontide.event("account.Noted", {}, { id = args.id, metadata = metadata })
       end]])), { now = "2030-01-01T00:00:00Z" })
       local first = command("again", { id = ID }).events[1]
       rig.host:advance(60)

@@ -111,9 +111,9 @@ dialect.each(function(database)
     sees_stored("local e = take(ctx)[1] see(debug.getmetatable(e) == nil and e)", { grants = { "debug" } })
   end)
 
-  for _, encode in ipairs { 'require("cjson").encode', 'require("cjson.safe").encode', 'require("cjson").new().encode' } do
-    it("a returned event is complete for " .. encode, function()
-      sees_stored(("see(json.decode(%s { a = { take(ctx) } }).a[1][1])"):format(encode))
+  for _, library in ipairs { 'require("cjson")', 'require("cjson.safe")', 'require("cjson").new()' } do
+    it("a returned event is complete for " .. library, function()
+      sees_stored(("see(json.decode(%s.encode { a = { take(ctx) } }).a[1][1])"):format(library))
     end)
   end
 

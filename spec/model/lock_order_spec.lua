@@ -39,14 +39,23 @@ dialect.servers(function(database)
     app.db:execute "CREATE TABLE totals (item VARCHAR(9) PRIMARY KEY, n INTEGER)"
     app.db:execute "INSERT INTO totals VALUES ('i2', 0)"
     app:ok("run", "--until-idle")
-    local events = { { aggregate_type = "stock", aggregate_id = "i2", type = "Taken", payload = '{"note":"LastSeen"}' } }
-    for i = 1, EVENTS do events[i + 1] = { aggregate_id = "o" .. i, type = "Asked", payload = ('{"item":"i%d"}'):format(i) } end
+    local events = { { aggregate_type = "stock", aggregate_id = "i2", type = "Taken", payload = '["LastSeen"]' } }
+    for i = 1, EVENTS do
+      events[i + 1] = { aggregate_id = "o" .. i, type = "Asked", payload = ('{"item":"i%d"}'):format(i) }
+    end
     app:append(events)
   end
 
   local function assert_applied(steps, outside)
-    assert.equal(EVENTS * select(2, steps:gsub("R", "")) + outside.rows, tonumber(app.db:value "SELECT sum(n) FROM totals"))
-    assert.equal(EVENTS * select(2, steps:gsub("A", "")) + outside.events + 1, app:count "EVENT_STORE WHERE event_type = 'Taken'")
+    local function count(step) return EVENTS * select(2, steps:gsub(step, "")) end
+    assert.equal(count "R" + outside.rows, tonumber(app.db:value "SELECT sum(n) FROM totals"))
+    assert.equal(count "A" + outside.events + 1, app:count "EVENT_STORE WHERE event_type = 'Taken'")
+  end
+
+  local function step_of(statement)
+    if statement:find "INSERT INTO %W?TOTALS" then return "R" end
+    return (statement:find "INSERT INTO %W?EVENT_STORE" or statement:find "UPDATE %W?EVENT_STORE_GLOBAL"
+      or statement:find "EVENT_STORE_GLOBAL_POSITION.*FOR UPDATE") and "A"
   end
 
   -- Returns the order of the locks in each transaction that has written a row, with one letter for each run.
@@ -55,9 +64,7 @@ dialect.servers(function(database)
     for _, transaction in ipairs(proxied:transactions()) do
       local order = ""
       for _, statement in ipairs(transaction.statements) do
-        statement = statement:upper()
-        local step = statement:find "INSERT INTO %W?TOTALS" and "R" or (statement:find "INSERT INTO %W?EVENT_STORE"
-          or statement:find "EVENT_STORE_GLOBAL_POSITION.*FOR UPDATE" or statement:find "UPDATE %W?EVENT_STORE_GLOBAL") and "A"
+        local step = step_of(statement:upper())
         if step and order:sub(-1) ~= step then order = order .. step end
       end
       if order:find "R" then list[#list + 1] = order end
@@ -105,10 +112,12 @@ dialect.servers(function(database)
 
   for consumer in pairs(CONSUMERS) do
     for _, steps in ipairs { "AR", "RA" } do
-      it(("a %s with the steps %s does not deadlock an application with that order #wide"):format(consumer, steps), function()
+      it(("a %s does not deadlock an application if both have the order %s #wide"):format(consumer, steps), function()
         prepare(consumer, steps)
         -- This run moves the mark, which the application's open append would hold back.
-        local function operate(verb) app:ok(unpack(consumer == "job" and { "jobs", verb, "work" } or { verb, "work" })) end
+        local function operate(verb)
+          if consumer == "job" then app:ok("jobs", verb, "work") else app:ok(verb, "work") end
+        end
         operate "pause"
         app:ok("run", "--until-idle")
         operate "resume"

@@ -5,6 +5,7 @@ local kit = require "kit"
 
 kit.script([[
 local cjson, json = require "cjson", moontide.json
+local COUNT = "SELECT count(*) AS n FROM EVENT_STORE WHERE aggregate_type = 'box' AND aggregate_id = ?"
 local USES = {
   position = function(event) return { id = event.id, position = event.position } end,
   sequence = function(event) return { id = event.id, sequence = event.sequence } end,
@@ -21,7 +22,7 @@ local function work(event, ctx)
     if op.name == "upsert" then
       ctx:upsert("sums", { slot = op.slot }, { total = moontide.add(1), latest = event.payload.n })
     elseif op.name == "count" then
-      note = ctx:query("SELECT count(*) AS n FROM EVENT_STORE WHERE aggregate_type = 'box' AND aggregate_id = ?", id)[1].n
+      note = ctx:query(COUNT, id)[1].n
     elseif op.name == "call" then
       note = ctx:http { url = "https://service.test/", json = { n = event.payload.n } }.json
     elseif op.name == "breaks" then
@@ -50,8 +51,11 @@ return {
     apply = { Added = function(state) state.n = state.n + 1 end },
     commands = { add = added, close = function() return moontide.close() end,
       refuse = function(state) return moontide.reject("has " .. state.n) end,
-      pass = function(state, args) return { moontide.event("Added", {}, { aggregate_id = args.to }), added(state) } end } },
-  moontide.event_type "Job" { store = "typed", fields = { n = t.integer(), ids = t.list(t.text()), ops = long, next = long } },
+      pass = function(state, args)
+        return { moontide.event("Added", {}, { aggregate_id = args.to }), added(state) }
+      end } },
+  moontide.event_type "Job" { store = "typed",
+    fields = { n = t.integer(), ids = t.list(t.text()), ops = long, next = long } },
   moontide.listener "jobs" { delivery = "deferred", retry = once, concurrency = 4, on = { Job = work } },
   moontide.listener "events" { start = "beginning", retry = once, on_error = "skip", on = { Event = work } },
   moontide.saga "sagas" { start = "beginning", retry = once, on_error = "skip", starts = { "Step" },
@@ -164,7 +168,9 @@ local function check()
     if event.type == "Added" then stream.n = stream.n + 1 else stream.closed = true end
   end
   for _, part in ipairs(parts) do
-    for i, stream in ipairs(part.streams) do expected[part.ids[i]] = (stream.n > 0 or stream.closed) and stream or nil end
+    for i, stream in ipairs(part.streams) do
+      expected[part.ids[i]] = (stream.n > 0 or stream.closed) and stream or nil
+    end
     for slot, row in pairs(part.sums) do sums[slot] = row end
   end
   kit.same("the streams", expected, streams)
