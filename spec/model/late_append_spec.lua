@@ -139,7 +139,9 @@ dialect.each(function(database)
         'if state.n == 2 then return m.event("Added", {}, { aggregate_id = "fresh" }) end ' .. otherwise)
         :gsub("refuse = function%(%)", "give = function(state)")))
       local added = { aggregate_id = "b", type = "Added", payload = '{"note":"LastSeen"}' }
-      app:append { added, { aggregate_id = "ask", type = "Asked", payload = '{"command":"add","id":"a"}' },
+      -- A consumer's first command reads only its own stream, so "b" is read with "a".
+      app:append { added, { aggregate_id = "ask", type = "Asked", payload = '{"command":"add","id":"first"}' },
+        { aggregate_id = "ask", type = "Asked", payload = '{"command":"add","id":"a"}' },
         { aggregate_id = "ask", type = "Asked", payload = '{"command":"give","id":"b"}' } }
       run_around(app, function() app:append { added } end)
       assert.same({ { aggregate_id = "fresh" } },
@@ -162,13 +164,14 @@ dialect.each(function(database)
                 for _, id in ipairs(ids) do assert(ctx:dispatch("spec.thing", id, "take", {})) end
               end
             end } } }]])
-      -- The second call must fail, and its own event in "a" is no conflict.
+      -- "b" is read with "a". The second call must fail, and its own event in "a" is no conflict.
       app:append { { aggregate_id = "a", type = "Added", payload = '{"note":"LastSeen"}' },
-        { aggregate_id = "first", type = "Asked", payload = '{"groups":[["a","b"]]}' },
+        { aggregate_id = "small", type = "Added" },
+        { aggregate_id = "first", type = "Asked", payload = '{"groups":[["small","a","b"]]}' },
         { aggregate_id = "second", type = "Asked", payload = '{"groups":[["a"],["a","a","c"]]}' } }
       run_around(app, function() app:append { { aggregate_id = "b", type = "Added" } } end)
-      assert.equal("3", app.db:value "SELECT message_position FROM CONSUMER_UNDELIVERED_MESSAGES")
-      assert.equal(2, app:count "EVENT_STORE WHERE event_type = 'Taken'")
+      assert.equal("4", app.db:value "SELECT message_position FROM CONSUMER_UNDELIVERED_MESSAGES")
+      assert.equal(3, app:count "EVENT_STORE WHERE event_type = 'Taken'")
     end)
   end
 
