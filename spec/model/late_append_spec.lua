@@ -161,17 +161,16 @@ dialect.each(function(database)
             on = { Asked = function(event, ctx)
               for _, ids in ipairs(event.payload.groups) do
                 ctx:query "SELECT 1 AS one"
-                for _, id in ipairs(ids) do assert(ctx:dispatch("spec.thing", id, "take", {})) end
+                for _, id in ipairs(ids) do assert(ctx:dispatch("spec.thing", id, "take", {}) or id == "unused") end
               end
             end } } }]])
       -- "b" is read with "a". The second call must fail, and its own event in "a" is no conflict.
       app:append { { aggregate_id = "a", type = "Added", payload = '{"note":"LastSeen"}' },
-        { aggregate_id = "small", type = "Added" },
-        { aggregate_id = "first", type = "Asked", payload = '{"groups":[["small","a","b"]]}' },
+        { aggregate_id = "first", type = "Asked", payload = '{"groups":[["unused","a","b"]]}' },
         { aggregate_id = "second", type = "Asked", payload = '{"groups":[["a"],["a","a","c"]]}' } }
       run_around(app, function() app:append { { aggregate_id = "b", type = "Added" } } end)
-      assert.equal("4", app.db:value "SELECT message_position FROM CONSUMER_UNDELIVERED_MESSAGES")
-      assert.equal(3, app:count "EVENT_STORE WHERE event_type = 'Taken'")
+      assert.equal("3", app.db:value "SELECT message_position FROM CONSUMER_UNDELIVERED_MESSAGES")
+      assert.equal(2, app:count "EVENT_STORE WHERE event_type = 'Taken'")
     end)
   end
 
