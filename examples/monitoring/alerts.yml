@@ -10,6 +10,14 @@ groups:
           summary: "{{ $labels.instance }} is down or cannot reach its database."
           description: See the host's log.
 
+      - alert: MoontideTableLocked
+        expr: max by (job) (moontide_tables_locked) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Another session has locked a table, and some metrics are missing."
+          description: Run moontide status for the table and the session.
+
       - alert: MoontideConsumerHalted
         expr: max by (job, consumer) (moontide_consumer_status{status="halted"}) == 1
         for: 1m

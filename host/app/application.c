@@ -215,8 +215,8 @@ static enum status check_again(void *arg, struct diag *diag)
     return status == STATUS_OK ? application_reconnected(app, diag) : status;
 }
 
-enum status application_attach(struct application *app, struct db *db,
-                               struct diag *diag)
+enum status application_attach_unchecked(struct application *app, struct db *db,
+                                         struct diag *diag)
 {
     const struct settings *settings = app->settings;
     enum status status;
@@ -228,11 +228,8 @@ enum status application_attach(struct application *app, struct db *db,
     if (status == STATUS_OK)
         status = saga_table_catalogs(app->catalog, db_dialect(app->db),
                                      &settings->names, diag);
-    if (status == STATUS_OK)
-        status = read_installation(app, diag);
     if (status != STATUS_OK)
         return status;
-    db_check_reopened(app->db, check_again, app);
     status = event_store_open(db_dialect(app->db), &settings->names,
                               settings->partitions, &app->store, diag);
     if (status != STATUS_OK)
@@ -255,6 +252,19 @@ enum status application_attach(struct application *app, struct db *db,
     table_sources_open(app);
     if (tagging_is_used(app->script))
         event_tags_expect(app->store);
+    return STATUS_OK;
+}
+
+enum status application_attach(struct application *app, struct db *db,
+                               struct diag *diag)
+{
+    enum status status = application_attach_unchecked(app, db, diag);
+
+    if (status == STATUS_OK)
+        status = read_installation(app, diag);
+    if (status != STATUS_OK)
+        return status;
+    db_check_reopened(app->db, check_again, app);
     return app->script != NULL ? first_names_read(app, app->script, diag)
                                : STATUS_OK;
 }

@@ -17,6 +17,10 @@ enum status application_verify(const struct settings *settings, struct db *db,
  * after a failure, call application_disconnect. */
 enum status application_attach(struct application *app, struct db *db,
                                struct diag *diag) MUST_CHECK;
+/** Like application_attach, but it reads no table. The installation and the
+ * first names stay unknown. */
+enum status application_attach_unchecked(struct application *app, struct db *db,
+                                         struct diag *diag) MUST_CHECK;
 /** Call it when the verified connection may lead to another server. */
 enum status application_reconnected(struct application *app,
                                     struct diag *diag) MUST_CHECK;

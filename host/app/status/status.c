@@ -1,11 +1,14 @@
 #include "app/status/status.h"
 
+#include "app/first_names.h"
 #include "app/status/status_activity.h"
 #include "app/status/status_compaction.h"
 #include "app/status/status_consumer.h"
 #include "app/status/status_deadlines.h"
+#include "app/status/status_disk.h"
 #include "app/status/status_growth.h"
 #include "app/status/status_keys.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_note.h"
 #include "app/status/status_off.h"
 #include "app/status/status_owner.h"
@@ -18,105 +21,12 @@
 #include "app/status/status_table.h"
 #include "app/status/status_table_source.h"
 #include "app/status/status_tags.h"
+#include "app/status/status_topics.h"
 #include "app/status/status_word.h"
 #include "driver/db/db_cluster.h"
 #include "sql_statements.h"
-#include "store/topic/mark_hold.h"
 
 #define NAMES_MAX 64 /* consumers named in a suggestion */
-
-/* --- topics --------------------------------------------------------------- */
-
-static enum status take_topic_name(void *arg, struct db_rows *row,
-                                   struct diag *diag)
-{
-    struct status_report *report = arg;
-
-    (void)diag;
-    report->topics = arena_grow(&report->arena, report->topics, report->ntopics,
-                                sizeof(*report->topics));
-    report->topics[report->ntopics++].name = arena_string(&report->arena,
-                                                          db_get_text(row, 0));
-    return STATUS_OK;
-}
-
-static enum status read_blocker(struct status_reading *reading,
-                                struct status_topic *topic, struct diag *diag)
-{
-    struct buffer sentence = BUFFER_EMPTY;
-    enum status status = high_water_mark_blocker(reading->app->db, topic->name,
-                                                 &sentence, diag);
-
-    if (status == STATUS_OK && sentence.len > 0)
-        topic->blocked = arena_string(&reading->report->arena,
-                                      buffer_text(&sentence));
-    buffer_free(&sentence);
-    return status;
-}
-
-static enum status read_topics(struct status_reading *reading,
-                               struct diag *diag)
-{
-    struct status_report *report = reading->report;
-    size_t kept = 0;
-    enum status status = db_rows_each(reading->app->db, SQL(STATUS_TOPICS),
-                                      take_topic_name, report, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < report->ntopics; i++) {
-        struct status_topic *topic = &report->topics[i];
-        struct high_water_mark mark;
-
-        status = high_water_mark_read(reading->app->db, topic->name, &mark,
-                                      diag);
-        if (status != STATUS_OK)
-            break;
-        /* omit a topic that has always been empty */
-        if (strcmp(topic->name, TOPIC_EVENT_STORE) != 0 && mark.end == 0 &&
-            mark.mark == 0)
-            continue;
-        report->topics[kept] = (struct status_topic){
-            .name = topic->name,
-            .mark = mark.mark,
-            .end = mark.end,
-            .start = mark.start,
-        };
-        status = read_blocker(reading, &report->topics[kept++], diag);
-    }
-    report->ntopics = kept;
-    return status;
-}
-
-/* A mark that has not moved since it was found held need not be watched. */
-static bool was_held_long(const struct status_report *before,
-                          const struct status_topic *topic)
-{
-    const struct status_topic *then = before != NULL ? status_topic_find(
-                                                           before, topic->name)
-                                                     : NULL;
-
-    return then != NULL && then->held_long && then->mark == topic->mark;
-}
-
-/* A transaction would see the same state of the other sessions at each poll, so
- * this runs after the snapshot. */
-static enum status judge_holds(struct status_reading *reading,
-                               struct diag *diag)
-{
-    const struct status_report *report = reading->report;
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < report->ntopics; i++) {
-        struct status_topic *topic = &report->topics[i];
-
-        if (topic->blocked == NULL || topic->rule != NULL)
-            continue;
-        topic->held_long = was_held_long(reading->request->before, topic);
-        if (!topic->held_long)
-            status = mark_hold_lasts(reading->app->db, topic->name,
-                                     &topic->held_long, diag);
-    }
-    return status;
-}
 
 static void read_wal_growth(struct status_reading *reading)
 {
@@ -206,6 +116,9 @@ void status_report_init(struct status_report *report,
 
         report->parts = arena_grow(&report->arena, report->parts, i,
                                    sizeof(void *));
+        report->parts_unread = arena_grow(&report->arena, report->parts_unread,
+                                          i, sizeof(bool));
+        report->parts_unread[i] = false;
         report->parts[i] = part != NULL
                                ? arena_alloc_zero(&report->arena, part->size)
                                : NULL;
@@ -224,9 +137,231 @@ static enum status read_parts(const struct status_reading *reading,
          i++) {
         const struct status_part *part = report->features[i]->status;
 
-        if (part != NULL && part->read[stage] != NULL)
-            status = part->read[stage](report->parts[i], reading, diag);
+        if (part == NULL || part->read[stage] == NULL)
+            continue;
+        if (status_lock_is_late(report, 0) ||
+            ((report->unread & UNREAD_NAMES) != 0 && part->uses_names != NULL &&
+             part->uses_names(reading->script))) {
+            report->parts_unread[i] = true;
+            continue;
+        }
+        status = part->read[stage](report->parts[i], reading, diag);
+        report->parts_unread[i] |= status_lock_met(reading, &status, diag);
     }
+    return status;
+}
+
+/* Nothing may show the figures that a read left incomplete. */
+static void forget_unread_parts(struct status_report *report)
+{
+    for (size_t i = 0; report->features[i] != NULL; i++)
+        if (report->parts_unread[i])
+            memset(report->parts[i], 0, report->features[i]->status->size);
+}
+
+static void forget_unread(struct status_report *report)
+{
+    if ((report->unread & UNREAD_DEADLINES) != 0)
+        report->ndeadlines = 0;
+    if ((report->unread & UNREAD_SAGAS) != 0)
+        report->nsagas = 0;
+    if ((report->unread & UNREAD_COMPACTION) != 0)
+        report->ncompactions = 0;
+    if ((report->unread & UNREAD_ACTIVITY) != 0)
+        report->nactivity = 0;
+}
+
+/* --- the steps of a read -------------------------------------------------- */
+
+struct step {
+    enum status (*read)(struct status_reading *reading, struct diag *diag);
+    unsigned fills; /* the figures that a lock leaves unread */
+    unsigned needs; /* the figures without which the step would mislead */
+    bool whole;     /* the report of one consumer omits it */
+};
+
+static enum status run_steps(struct status_reading *reading,
+                             const struct step *steps, struct diag *diag)
+{
+    struct status_report *report = reading->report;
+    enum status status = STATUS_OK;
+
+    for (const struct step *s = steps; status == STATUS_OK && s->read != NULL;
+         s++) {
+        if (s->whole && report->alone)
+            continue;
+        if ((report->unread & s->needs) != 0 ||
+            status_lock_is_late(report, 0)) {
+            report->unread |= s->fills;
+            continue;
+        }
+        status = s->read(reading, diag);
+        if (status_lock_met(reading, &status, diag))
+            report->unread |= s->fills;
+    }
+    return status;
+}
+
+static enum status read_names(struct status_reading *reading, struct diag *diag)
+{
+    struct application *app = reading->app;
+
+    /* A connection from status_lock_connect has not read them. */
+    if (app->script == NULL ||
+        !(reading->request->lacks_names || reading->report->locks.expected))
+        return STATUS_OK;
+    return first_names_read(app, app->script, diag);
+}
+
+static enum status open_state(struct status_reading *reading, struct diag *diag)
+{
+    return state_table_open(&reading->report->state, reading->app->db,
+                            &reading->app->settings->names, diag);
+}
+
+static enum status read_rates(struct status_reading *reading, struct diag *diag)
+{
+    const struct status_report *before = reading->request->before;
+
+    if (before == NULL || (before->unread & UNREAD_PROGRESS) != 0)
+        return STATUS_OK;
+    return status_rate_read(reading, before, diag);
+}
+
+static enum status read_snapshot(struct status_reading *reading,
+                                 struct diag *diag)
+{
+    static const struct step first[] = {
+        {.read = open_state},
+        {.read = status_topics_read, .fills = UNREAD_TOPICS},
+        {.read = status_table_source_read},
+        {.read = status_consumers_read, .fills = UNREAD_CONSUMERS},
+        {.read = status_owners_read, .fills = UNREAD_OWNERS},
+        {.read = status_owners_explain},
+        {.read = status_shadow_read, .fills = UNREAD_SHADOWS},
+        {.read = status_scripts_read, .fills = UNREAD_SCRIPTS},
+        {.read = status_deadlines_read, .fills = UNREAD_DEADLINES},
+        {.read = status_compaction_read, .fills = UNREAD_COMPACTION},
+        {.read = status_off_read},
+        {.read = NULL},
+    };
+    static const struct step sagas[] = {
+        {.read = status_saga_inspect, .fills = UNREAD_INSTANCES},
+        {.read = status_saga_read, .fills = UNREAD_SAGAS},
+        {.read = NULL},
+    };
+    static const struct step rates[] = {
+        {.read = read_rates, .needs = UNREAD_PROGRESS},
+        {.read = NULL},
+    };
+    enum status status = db_begin_read(reading->app->db, diag);
+
+    if (status == STATUS_OK)
+        status = run_steps(reading, first, diag);
+    if (status == STATUS_OK)
+        status = read_parts(reading, STATUS_ALWAYS, diag);
+    if (status == STATUS_OK)
+        status = run_steps(reading, sagas, diag);
+    if (status == STATUS_OK)
+        status = read_parts(reading, STATUS_SNAPSHOT, diag);
+    if (status == STATUS_OK)
+        status = run_steps(reading, rates, diag);
+    read_wal_growth(reading);
+    db_rollback(reading->app->db);
+    return status;
+}
+
+static enum status check_consumer(struct status_reading *reading,
+                                  struct diag *diag)
+{
+    return reading->report->alone && reading->report->nconsumers == 0
+               ? unknown_consumer(reading, diag)
+               : STATUS_OK;
+}
+
+static enum status check_sources(struct status_reading *reading,
+                                 struct diag *diag)
+{
+    (void)diag;
+    for (size_t i = 0; i < reading->report->ntopics; i++)
+        if (reading->report->topics[i].silent) {
+            status_lock_suspect(reading);
+            break;
+        }
+    return STATUS_OK;
+}
+
+/* The check may write a file on the server, so frequent polls need a reason. */
+static enum status check_disk(struct status_reading *reading, struct diag *diag)
+{
+    const struct status_report *report = reading->report;
+    bool wanted = reading->request->checks_disk;
+
+    (void)diag;
+    for (size_t i = 0; i < report->nconsumers; i++)
+        wanted |= status_problem_stalled(report, &report->consumers[i]);
+    if (wanted)
+        status_disk_check(reading);
+    return STATUS_OK;
+}
+
+static enum status check_server(struct status_reading *reading,
+                                struct diag *diag)
+{
+    (void)diag;
+    check_engine(reading->app->db, reading->report);
+    check_vacuum(reading->app, reading->report);
+    status_growth_note(reading->app, reading->report);
+    return STATUS_OK;
+}
+
+static enum status read_all(struct status_reading *reading, struct diag *diag)
+{
+    static const struct step first[] = {
+        {.read = read_names, .fills = UNREAD_NAMES},
+        {.read = NULL},
+    };
+    static const struct step later[] = {
+        {.read = check_consumer, .needs = UNREAD_CONSUMERS},
+        {.read = check_sources},
+        {.read = status_topics_judge},
+        {.read = status_activity_read, .fills = UNREAD_ACTIVITY},
+        {.read = status_plan_forecast, .needs = UNREAD_SHADOWS},
+        {.read = status_tables_read, .needs = UNREAD_SHADOWS},
+        {.read = check_disk},
+        {.read = status_keys_add, .whole = true},
+        {.read = status_tags_read, .whole = true},
+        {.read = NULL},
+    };
+    static const struct step last[] = {
+        {.read = status_plan_failing, .whole = true},
+        {.read = check_server, .whole = true},
+        {.read = NULL},
+    };
+    struct status_report *report = reading->report;
+    enum status status = run_steps(reading, first, diag);
+
+    if (status == STATUS_OK)
+        status = read_snapshot(reading, diag);
+    for (size_t i = 0; i < report->nconsumers; i++)
+        report->consumers[i].owners_unread = report->unread & UNREAD_OWNERS;
+    if (status == STATUS_OK)
+        status = run_steps(reading, later, diag);
+    if (status == STATUS_OK)
+        status = read_parts(reading, STATUS_TABLES, diag);
+    if (status != STATUS_OK)
+        return status;
+    forget_unread(report);
+    status_problem_find(reading->request, report);
+    status = read_parts(reading, STATUS_URGENT, diag);
+    status_deadlines_problems(report);
+    status_saga_problems(report);
+    status_note_find(report);
+    if (status == STATUS_OK)
+        status = run_steps(reading, last, diag);
+    if (status == STATUS_OK)
+        status = read_parts(reading, STATUS_LAST, diag);
+    forget_unread_parts(report);
     return status;
 }
 
@@ -250,70 +385,9 @@ enum status status_read(struct application *app,
         .alone = request->consumer != NULL,
     };
     status_report_init(report, app);
-    status = db_begin_read(app->db, diag);
-    if (status == STATUS_OK)
-        status = state_table_open(&report->state, app->db,
-                                  &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = read_topics(&reading, diag);
-    if (status == STATUS_OK)
-        status_table_source_read(app, report);
-    if (status == STATUS_OK)
-        status = status_consumers_read(&reading, diag);
-    if (status == STATUS_OK)
-        status = status_owners_read(&reading, diag);
-    if (status == STATUS_OK)
-        status = status_shadow_read(app, request, report, diag);
-    if (status == STATUS_OK)
-        status = status_scripts_read(app, report, diag);
-    if (status == STATUS_OK)
-        status = status_deadlines_read(app, request, report, diag);
-    if (status == STATUS_OK)
-        status = status_compaction_read(app, report, diag);
-    if (status == STATUS_OK)
-        status = status_off_read(app, report, diag);
-    if (status == STATUS_OK)
-        status = read_parts(&reading, STATUS_ALWAYS, diag);
-    if (status == STATUS_OK)
-        status = status_saga_read(app, request, report, diag);
-    if (status == STATUS_OK)
-        status = read_parts(&reading, STATUS_SNAPSHOT, diag);
-    if (status == STATUS_OK && request->before != NULL)
-        status = status_rate_read(&reading, request->before, diag);
-    read_wal_growth(&reading);
-    db_rollback(app->db);
-    if (status == STATUS_OK && request->consumer != NULL &&
-        report->nconsumers == 0)
-        status = unknown_consumer(&reading, diag);
-    if (status == STATUS_OK)
-        status = judge_holds(&reading, diag);
-    if (status == STATUS_OK)
-        status = status_activity_read(&reading, diag);
-    if (status == STATUS_OK)
-        status = status_plan_forecast(&reading, diag);
-    if (status == STATUS_OK)
-        status = status_tables_read(app, request, report, diag);
-    if (status == STATUS_OK && request->consumer == NULL)
-        status = status_keys_add(app, request, report, diag);
-    if (status == STATUS_OK && request->consumer == NULL)
-        status = status_tags_read(app, request, report, diag);
-    if (status == STATUS_OK)
-        status = read_parts(&reading, STATUS_TABLES, diag);
-    if (status == STATUS_OK) {
-        status_problem_find(request, report);
-        status = read_parts(&reading, STATUS_URGENT, diag);
-        status_deadlines_problems(report);
-        status_saga_problems(report);
-        status_note_find(report);
-    }
-    if (status == STATUS_OK && request->consumer == NULL)
-        status = status_plan_failing(app, request, report, diag);
-    if (status == STATUS_OK && request->consumer == NULL) {
-        check_engine(app->db, report);
-        check_vacuum(app, report);
-        status_growth_note(app, report);
-        status = read_parts(&reading, STATUS_LAST, diag);
-    }
+    status_lock_begin(&reading);
+    status = read_all(&reading, diag);
+    status_lock_end(&reading);
     if (status != STATUS_OK)
         status_report_free(report);
     return status;

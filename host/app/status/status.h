@@ -9,12 +9,40 @@
 #include "app/application.h"
 #include "base/arena.h"
 #include "engine/rows/fingerprint.h"
+#include "store/schema/locked_tables.h"
 #include "store/schema/state_table.h"
 
 /** Lag is counted up to this limit; more is shown as "at least". */
 #define STATUS_LAG_LIMIT INT64_C(1000000)
 
 #define STATUS_UNKNOWN INT64_C(-1) /* a number that cannot be determined */
+
+/** The figures that a locked table can leave unread. */
+enum status_unread {
+    UNREAD_TOPICS = 1 << 0,
+    UNREAD_CONSUMERS = 1 << 1,
+    UNREAD_PROGRESS = 1 << 2, /* these four are figures of each consumer */
+    UNREAD_UNDELIVERED = 1 << 3,
+    UNREAD_OWNERS = 1 << 4,
+    UNREAD_SHADOWS = 1 << 5,
+    UNREAD_SCRIPTS = 1 << 6,
+    UNREAD_DEADLINES = 1 << 7,
+    UNREAD_COMPACTION = 1 << 8,
+    UNREAD_SAGAS = 1 << 9,
+    UNREAD_ACTIVITY = 1 << 10,
+    UNREAD_INSTANCES = 1 << 11, /* the sagas of undeclared consumers */
+    UNREAD_NAMES = 1 << 12,     /* see app/first_names.h */
+};
+
+/** See app/status/status_lock.h. */
+struct status_locks {
+    bool met;      /* a table is locked, so the report may be incomplete */
+    bool expected; /* the connection met a lock shortly before this report */
+    struct locked_tables tables;
+    int timeouts; /* those that status_lock_met has returned */
+    /* The monotonic end of this read, and of the polls that it belongs to. */
+    int64_t until, polls_until;
+};
 
 struct status_topic {
     const char *name;
@@ -23,9 +51,13 @@ struct status_topic {
     int64_t start;
     const char *blocked; /* the reason why the mark cannot advance, or NULL */
     bool held_long;      /* that reason has lasted long enough for a problem */
+    bool hold_unread;    /* `blocked` is unknown */
+    bool locked;         /* its messages cannot be counted */
     /* Only for a source. */
     const char *rule;  /* the rule of its mark, if it was read */
     const char *error; /* why it cannot be read, or NULL */
+    bool unread;       /* its positions are unknown */
+    bool silent;       /* its poll got no answer, or met a lock */
     const char **warnings;
     size_t nwarnings;
 };
@@ -110,6 +142,7 @@ struct status_consumer {
     const char *tables; /* file of an SQL projection's tables, or NULL */
     struct status_owner *owners;
     size_t nowners;
+    bool owners_unread;
     const char *renamed_to;  /* its name after a pending rename, or NULL */
     bool table_in_use;       /* another session delays a change of its table */
     bool abandoned;          /* see owner_each_abandoned */
@@ -123,6 +156,7 @@ struct status_consumer {
     int64_t lag;    /* messages to apply; STATUS_UNKNOWN when undeclared */
     int64_t lag_us; /* age of the oldest message to apply, or 0 */
     bool lag_estimated;
+    bool unraised; /* a lock stopped status_lag_raise */
     /* Position of the oldest message to apply, or 0; summed over sources. */
     int64_t lag_position;
     int64_t replay_through; /* end of the running replay, or 0 */
@@ -225,6 +259,8 @@ struct status_report {
     bool alone;               /* one consumer was requested */
     int64_t now_us;           /* report time, by the host's clock */
     int64_t taken_us;         /* report time, by clock_monotonic */
+    struct status_locks locks;
+    unsigned unread; /* enum status_unread */
     struct status_topic *topics;
     size_t ntopics;
     const char *wal_growth; /* WAL growth caused by another program, or NULL */
@@ -243,6 +279,7 @@ struct status_report {
     size_t nsagas;
     const struct feature *const *features;
     void **parts;          /* by feature; see app/status/status_part.h */
+    bool *parts_unread;    /* by feature */
     const char **problems; /* sentences, the worst first */
     size_t nproblems;
     struct status_finding *findings; /* some problems have no finding */
@@ -263,12 +300,15 @@ struct status_request {
     /* An earlier report for the same request, used to compute rates; or
      * NULL. */
     const struct status_report *before;
+    bool lacks_names; /* first_names_read has not seen the scripts */
+    bool checks_disk; /* even if no consumer is stalled */
 };
 
 /**
  * `app` must have a database. USAGE, suggesting the nearest name, if the
  * consumer is unknown. Other failures come from the database. After a failure
- * there is nothing to free.
+ * there is nothing to free. A locked table is no failure: see
+ * app/status/status_lock.h.
  */
 enum status status_read(struct application *app,
                         const struct status_request *request,

@@ -131,7 +131,7 @@ static void explain(const struct status_reading *reading,
         add_note(reading->report, c, a);
 }
 
-enum status status_activity_read(const struct status_reading *reading,
+enum status status_activity_read(struct status_reading *reading,
                                  struct diag *diag)
 {
     struct status_report *report = reading->report;

@@ -9,7 +9,7 @@
 
 /** Reads report->activity after the consumers, outside a transaction. Adds a
  * note for each lagging consumer that is busy. */
-enum status status_activity_read(const struct status_reading *reading,
+enum status status_activity_read(struct status_reading *reading,
                                  struct diag *diag) MUST_CHECK;
 
 /** Adds the member `activity` to the report's JSON. */

@@ -54,10 +54,11 @@ static enum status read_topic(struct application *app,
     return STATUS_OK;
 }
 
-enum status status_compaction_read(struct application *app,
-                                   struct status_report *report,
+enum status status_compaction_read(struct status_reading *reading,
                                    struct diag *diag)
 {
+    struct application *app = reading->app;
+    struct status_report *report = reading->report;
     struct compaction topic = {.through = 0};
     bool found = true;
     enum status status = STATUS_OK;

@@ -1,14 +1,13 @@
 #include "app/status/status_consumer.h"
 
-#include "app/status/status_lag.h"
-#include "app/status/status_table_source.h"
+#include "app/status/status_backlog.h"
+#include "app/status/status_lock.h"
 #include "base/map.h"
 #include "engine/rows/code_note.h"
 #include "engine/rows/message_copy.h"
 #include "engine/rows/registry.h"
 #include "engine/rows/shadow.h"
 #include "sql_statements.h"
-#include "store/topic/high_water_mark.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -434,18 +433,15 @@ static enum status read_last_failures(struct lookup *lookup, struct diag *diag)
                     diag);
 }
 
-static enum status read_stored(struct lookup *lookup, struct diag *diag)
+static enum status read_undelivered(struct lookup *lookup, struct diag *diag)
 {
     const struct status_report *report = lookup->reading->report;
     const struct db_value params[] = {db_string(lookup->only),
                                       db_integer(STATUS_FAILED_LIMIT)};
     bool unresolved = false;
-    enum status status = read_all(lookup, SQL(STATUS_PROGRESS, params[0]),
-                                  take_progress, diag);
+    enum status status = read_all(lookup, SQL(STATUS_UNDELIVERED, params[0]),
+                                  take_undelivered, diag);
 
-    if (status == STATUS_OK)
-        status = read_all(lookup, SQL(STATUS_UNDELIVERED, params[0]),
-                          take_undelivered, diag);
     for (size_t i = 0; i < report->nconsumers; i++) {
         struct status_consumer *consumer = &report->consumers[i];
 
@@ -466,79 +462,19 @@ static enum status read_stored(struct lookup *lookup, struct diag *diag)
     return status;
 }
 
-/* --- lag ------------------------------------------------------------------ */
-
-/* Fills the input of a source's lag. Returns the source's topic, or NULL if the
- * consumer is undeclared or the topic is empty. */
-static const struct status_topic *
-prepare_lag(const struct status_reading *reading,
-            const struct status_consumer *consumer, size_t index,
-            struct status_lag *lag)
+static enum status read_stored(struct lookup *lookup, struct diag *diag)
 {
-    const struct declaration *declaration = status_consumer_declaration(
-        reading->request, consumer);
-    const struct status_topic *topic;
+    struct status_report *report = lookup->reading->report;
+    enum status status = read_all(lookup,
+                                  SQL(STATUS_PROGRESS, db_string(lookup->only)),
+                                  take_progress, diag);
 
-    if (declaration == NULL)
-        return NULL;
-    lag->declaration = declaration_source(declaration, index);
-    topic = status_topic_find(
-        reading->report,
-        high_water_mark_of(reading->app->db, lag->declaration->source));
-    lag->from = &consumer->sources[index];
-    lag->upto = topic != NULL ? topic->end : 0;
-    lag->now_us = reading->now_us;
-    return topic;
-}
-
-static void expect_lags(const struct status_reading *reading,
-                        struct status_lag_counts *counts)
-{
-    for (size_t i = 0; i < reading->report->nconsumers; i++) {
-        const struct status_consumer *consumer = &reading->report->consumers[i];
-        struct status_lag lag = {.counts = counts};
-
-        for (size_t s = 0; s < consumer->nsources; s++)
-            if (prepare_lag(reading, consumer, s, &lag) != NULL)
-                status_lag_expect(reading->app, &lag);
-    }
-}
-
-static enum status read_lag(const struct status_reading *reading,
-                            struct status_lag_counts *counts,
-                            struct status_consumer *consumer, size_t index,
-                            struct diag *diag)
-{
-    struct status_source *source = &consumer->sources[index];
-    struct status_lag lag = {.counts = counts};
-    const struct status_topic *topic = prepare_lag(reading, consumer, index,
-                                                   &lag);
-    enum status status;
-
-    consumer->position += source->position;
-    consumer->replay_through += source->replay_through;
-    if (lag.declaration == NULL)
-        return STATUS_OK;
-    source->lag = 0;
-    if (index == 0)
-        consumer->lag = 0;
-    if (topic == NULL)
-        return STATUS_OK;
-    status = topic->error == NULL ? status_lag_read(reading->app, &lag, diag)
-                                  : STATUS_OK;
-    if (status != STATUS_OK && topic->rule != NULL)
-        status_table_source_fail(reading->report, topic->name, diag);
-    if (topic->error != NULL || consumer->lag == STATUS_UNKNOWN) {
-        source->lag = topic->error != NULL ? STATUS_UNKNOWN : lag.messages;
-        consumer->lag = STATUS_UNKNOWN;
-        return topic->error != NULL ? STATUS_OK : status;
-    }
-    source->lag = lag.messages;
-    consumer->lag += lag.messages;
-    consumer->lag_estimated = consumer->lag_estimated || lag.estimated;
-    consumer->lag_position += lag.oldest;
-    if (lag.age_us > consumer->lag_us)
-        consumer->lag_us = lag.age_us;
+    if (status_lock_met(lookup->reading, &status, diag))
+        report->unread |= UNREAD_PROGRESS;
+    if (status == STATUS_OK)
+        status = read_undelivered(lookup, diag);
+    if (status_lock_met(lookup->reading, &status, diag))
+        report->unread |= UNREAD_UNDELIVERED;
     return status;
 }
 
@@ -552,28 +488,19 @@ enum status status_consumers_read(struct status_reading *reading,
         .by_id = MAP_EMPTY,
         .met = MAP_EMPTY,
     };
-    struct status_lag_counts counts = {.arena = ARENA_EMPTY};
     size_t registered;
     enum status status = read_all(&lookup, SQL(STATUS_CONSUMERS), take_consumer,
                                   diag);
 
     registered = report->nconsumers;
-    add_new_consumers(reading);
+    if (status == STATUS_OK)
+        add_new_consumers(reading);
     lookup.found = arena_alloc_zero(lookup.arena, (report->nconsumers + 1) *
                                                       sizeof(*lookup.found));
     if (status == STATUS_OK && registered > 0)
         status = read_stored(&lookup, diag);
-    for (size_t i = 0; status == STATUS_OK && i < registered; i++)
-        status = status_lag_raise(reading->app,
-                                  status_consumer_declaration(
-                                      reading->request, &report->consumers[i]),
-                                  &report->consumers[i], diag);
-    expect_lags(reading, &counts);
-    for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++)
-        for (size_t s = 0;
-             status == STATUS_OK && s < report->consumers[i].nsources; s++)
-            status = read_lag(reading, &counts, &report->consumers[i], s, diag);
-    status_lag_counts_free(&counts);
+    if (status == STATUS_OK)
+        status = status_backlog_read(reading, diag);
     map_free(&lookup.met);
     map_free(&lookup.by_id);
     return status;

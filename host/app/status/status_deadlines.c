@@ -78,12 +78,13 @@ static enum status read_failure(struct application *app, const char *type,
         take_failure, &looking, diag);
 }
 
-enum status status_deadlines_read(struct application *app,
-                                  const struct status_request *request,
-                                  struct status_report *report,
+enum status status_deadlines_read(struct status_reading *reading,
                                   struct diag *diag)
 {
-    struct reading reading = {request, report};
+    struct application *app = reading->app;
+    const struct status_request *request = reading->request;
+    struct status_report *report = reading->report;
+    struct reading own = {request, report};
     struct db_value param;
     enum status status = deadline_clock(app->db, &app->clock,
                                         &report->deadline_us, diag);
@@ -92,7 +93,7 @@ enum status status_deadlines_read(struct application *app,
         return status;
     param = db_timestamp(report->deadline_us - OVERDUE_US);
     status = db_rows_each(app->db, SQL(STATUS_DEADLINES, param), take_type,
-                          &reading, diag);
+                          &own, diag);
     for (size_t i = 0; status == STATUS_OK && i < report->ndeadlines; i++) {
         struct status_deadlines *d = &report->deadlines[i];
 
@@ -150,7 +151,9 @@ static void overdue_problem(const struct status_report *report,
     status_word_count(sentence, d->overdue, "overdue deadline");
     buffer_append_string(sentence, ", the oldest overdue by ");
     status_word_age(sentence, report->deadline_us - d->overdue_at);
-    if (consumer == NULL || !consumer->declared)
+    if ((report->unread & (UNREAD_CONSUMERS | UNREAD_OWNERS)) != 0)
+        buffer_append_string(sentence, "; a locked table may stop it");
+    else if (consumer == NULL || !consumer->declared)
         buffer_append_string(sentence, "; no script declares the saga");
     else if (!status_word_is_in(consumer, CONSUMER_RUNNING))
         buffer_printf(sentence, "; none fires while it is %s", consumer->state);

@@ -5,15 +5,13 @@
 #ifndef HOST_APP_STATUS_STATUS_DEADLINES_H
 #define HOST_APP_STATUS_STATUS_DEADLINES_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
 /**
  * Fills report->deadlines, limited to request->consumer if set, in the caller's
  * transaction.
  */
-enum status status_deadlines_read(struct application *app,
-                                  const struct status_request *request,
-                                  struct status_report *report,
+enum status status_deadlines_read(struct status_reading *reading,
                                   struct diag *diag) MUST_CHECK;
 
 /** Adds problems for dead, failed and overdue deadlines. */

@@ -91,7 +91,7 @@ void status_failure_halted(const struct status_report *report,
     buffer_printf(sentence, "%s '%s' is halted since %s (%s)", consumer->type,
                   consumer->name, since, consumer->halt_reason);
     if (status_failure_is_halted_with(consumer, HALT_APPLY_ERROR) &&
-        halting == 0) {
+        halting == 0 && (report->unread & UNREAD_UNDELIVERED) == 0) {
         buffer_printf(sentence,
                       "; the cause has been resolved: run `moontide resume %s` "
                       "to continue",

@@ -19,15 +19,32 @@ void status_json_age(struct result *r, const char *key, int64_t time_us)
                       : 0);
 }
 
+bool status_json_known(struct result *r, const char *key, bool unread)
+{
+    if (unread)
+        (void)result_member(r, key, "", true);
+    return !unread;
+}
+
+/* The context is NULL for a shape. */
+static bool known(struct result *r, const char *key, unsigned figures)
+{
+    const struct status_report *report = r->context;
+
+    return status_json_known(r, key,
+                             report != NULL && (report->unread & figures) != 0);
+}
+
 static void topic_members(struct result *r, const void *value)
 {
     const struct status_topic *topic = value;
 
     result_string(r, "name", topic->name);
-    result_integer(r, "mark", topic->mark);
-    result_integer(r, "end", topic->end);
-    result_integer(r, "start", topic->start);
-    result_string(r, "held?", topic->blocked);
+    result_integer_if(r, "mark|null", !topic->unread, topic->mark);
+    result_integer_if(r, "end|null", !topic->unread, topic->end);
+    result_integer_if(r, "start|null", !topic->unread, topic->start);
+    if (status_json_known(r, "held", topic->hold_unread))
+        result_string(r, "held?", topic->blocked);
     if (result_if(r, topic->rule != NULL))
         result_string(r, "rule?|null", topic->rule);
     if (result_if(r, topic->error != NULL))
@@ -78,7 +95,8 @@ static void source_members(struct result *r, const void *value)
     const struct status_source *source = value;
 
     result_string(r, "name", source->name);
-    result_integer(r, "position", source->position);
+    if (known(r, "position", UNREAD_PROGRESS))
+        result_integer(r, "position", source->position);
     result_integer_if(r, "lag|null", source->lag != STATUS_UNKNOWN,
                       source->lag);
 }
@@ -161,31 +179,39 @@ static void consumer_members(struct result *r, const void *value)
     result_time(r, "state_since?", c->registered ? c->state_since : 0);
     result_bool(r, "declared", c->declared);
     change_members(r, &c->change);
-    result_list(r, "owners", RESULT_OF(struct status_owner, owner_members),
-                c->owners, c->nowners);
+    if (known(r, "owners", UNREAD_OWNERS))
+        result_list(r, "owners", RESULT_OF(struct status_owner, owner_members),
+                    c->owners, c->nowners);
     result_integer(r, "epoch", c->epoch);
-    result_integer(r, "position", c->position);
+    if (known(r, "position", UNREAD_PROGRESS))
+        result_integer(r, "position", c->position);
     result_object(r, "lag|null", RESULT_AS("Lag", *c, lag_members),
                   c->lag != STATUS_UNKNOWN ? c : NULL);
     result_number(r, "rate|null", c->rate);
     result_object(r, "replay|null", RESULT_AS("Replay", *c, replay_members),
                   c->replay_through != 0 ? c : NULL);
-    result_object(r, "side_by_side?",
-                  RESULT_OF(struct status_shadow, shadow_members),
-                  c->side_by_side);
-    result_map(r, "undelivered", RESULT_OF(*c->undelivered, undelivered_member),
-               c->undelivered, c->nundelivered);
-    result_integer(r, "failed_messages", status_failed_messages(c));
-    result_map(r, "oldest", RESULT_OF(*c->undelivered, oldest_member),
-               c->undelivered, c->nundelivered);
+    if (known(r, "side_by_side", UNREAD_SHADOWS))
+        result_object(r, "side_by_side?",
+                      RESULT_OF(struct status_shadow, shadow_members),
+                      c->side_by_side);
+    if (known(r, "undelivered", UNREAD_UNDELIVERED))
+        result_map(r, "undelivered",
+                   RESULT_OF(*c->undelivered, undelivered_member),
+                   c->undelivered, c->nundelivered);
+    if (known(r, "failed_messages", UNREAD_UNDELIVERED))
+        result_integer(r, "failed_messages", status_failed_messages(c));
+    if (known(r, "oldest", UNREAD_UNDELIVERED))
+        result_map(r, "oldest", RESULT_OF(*c->undelivered, oldest_member),
+                   c->undelivered, c->nundelivered);
     result_time(r, "next_retry_at|null",
                 c->retry_at_once ? report->now_us : c->next_retry_at);
-    result_integer(r, "blocked_partitions", c->blocked_partitions);
+    if (known(r, "blocked_partitions", UNREAD_UNDELIVERED))
+        result_integer(r, "blocked_partitions", c->blocked_partitions);
     result_integer_if(r, "incomplete_through|null", c->incomplete_through > 0,
                       c->incomplete_through);
     result_object(r, "last_error|null", &failure,
                   c->failure.position != 0 ? &c->failure : NULL);
-    if (result_if(r, report->alone))
+    if (result_if(r, report->alone) && known(r, "failed", UNREAD_UNDELIVERED))
         result_list(r, "failed?", &failure, c->failed, c->nfailed);
 }
 
@@ -303,6 +329,11 @@ static void parts_members(struct result *r, const struct status_report *report,
 
         if (part == NULL || part->members == NULL || part->leads != leading)
             continue;
+        if (r->named == NULL && report->parts_unread[i]) {
+            for (const char *const *key = part->keys; *key != NULL; key++)
+                (void)status_json_known(r, *key, true);
+            continue;
+        }
         zeros = r->named != NULL ? mem_alloc(part->size) : NULL;
         part->members(r, zeros != NULL ? zeros : report->parts[i]);
         mem_free(zeros);
@@ -314,22 +345,31 @@ static void report_members(struct result *r, const void *value)
     const struct status_report *s = value;
 
     r->context = s;
-    result_list(r, "topics", RESULT_OF(*s->topics, topic_members), s->topics,
-                s->ntopics);
-    result_list(r, "consumers",
-                RESULT_AS("ConsumerStatus", *s->consumers, consumer_members),
-                s->consumers, s->nconsumers);
-    status_activity_members(r, s);
-    result_list(r, "deadlines", RESULT_OF(*s->deadlines, deadlines_members),
-                s->deadlines, s->ndeadlines);
+    if (known(r, "topics", UNREAD_TOPICS))
+        result_list(r, "topics", RESULT_OF(*s->topics, topic_members),
+                    s->topics, s->ntopics);
+    if (known(r, "consumers", UNREAD_CONSUMERS))
+        result_list(
+            r, "consumers",
+            RESULT_AS("ConsumerStatus", *s->consumers, consumer_members),
+            s->consumers, s->nconsumers);
+    if (known(r, "activity", UNREAD_ACTIVITY))
+        status_activity_members(r, s);
+    if (known(r, "deadlines", UNREAD_DEADLINES))
+        result_list(r, "deadlines", RESULT_OF(*s->deadlines, deadlines_members),
+                    s->deadlines, s->ndeadlines);
     parts_members(r, s, true);
-    result_list(r, "compaction", RESULT_OF(*s->compactions, compaction_members),
-                s->compactions, s->ncompactions);
+    if (known(r, "compaction", UNREAD_COMPACTION))
+        result_list(r, "compaction",
+                    RESULT_OF(*s->compactions, compaction_members),
+                    s->compactions, s->ncompactions);
     parts_members(r, s, false);
-    result_list(r, "sagas", RESULT_OF(*s->sagas, saga_members), s->sagas,
-                s->nsagas);
-    result_list(r, "scripts", RESULT_OF(*s->scripts, script_members),
-                s->scripts, s->nscripts);
+    if (known(r, "sagas", UNREAD_SAGAS))
+        result_list(r, "sagas", RESULT_OF(*s->sagas, saga_members), s->sagas,
+                    s->nsagas);
+    if (known(r, "scripts", UNREAD_SCRIPTS))
+        result_list(r, "scripts", RESULT_OF(*s->scripts, script_members),
+                    s->scripts, s->nscripts);
     result_words(r, "problems", s->problems, s->nproblems);
     findings_member(r, s);
     result_words(r, "notes", s->notes, s->nnotes);

@@ -16,4 +16,9 @@ void status_json_write(const struct status_report *report, struct buffer *out);
  * must be a report. */
 void status_json_age(struct result *r, const char *key, int64_t time_us);
 
+/** Writes null for a figure that a lock has left unread, and returns whether
+ * the figure is known and must be written. The schema describes a complete
+ * report, so it has no such nulls. */
+bool status_json_known(struct result *r, const char *key, bool unread);
+
 #endif

@@ -5,10 +5,11 @@
 #include "store/schema/keys.h"
 #include "store/schema/table_swap.h"
 
-enum status status_keys_add(struct application *app,
-                            const struct status_request *request,
-                            struct status_report *report, struct diag *diag)
+enum status status_keys_add(struct status_reading *reading, struct diag *diag)
 {
+    struct application *app = reading->app;
+    const struct status_request *request = reading->request;
+    struct status_report *report = reading->report;
     const struct names *names = &app->settings->names;
     const table_bits needed = KEYS_OF_APPENDS |
                               needed_rights_keys(request->declarations,

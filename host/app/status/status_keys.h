@@ -4,13 +4,11 @@
 #ifndef HOST_APP_STATUS_STATUS_KEYS_H
 #define HOST_APP_STATUS_STATUS_KEYS_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
 /** Adds a problem for a key that appends or the declared consumers need, and a
  * note for any other. Call it outside of a transaction. */
-enum status status_keys_add(struct application *app,
-                            const struct status_request *request,
-                            struct status_report *report,
+enum status status_keys_add(struct status_reading *reading,
                             struct diag *diag) MUST_CHECK;
 
 #endif

@@ -7,13 +7,16 @@
 
 static void write_topic(struct exposition *e, const struct status_topic *topic)
 {
+    if (topic->unread)
+        return;
     exposition_labels(e, "topic", topic->name);
     exposition_gauge(e, "topic_end_position", topic->end,
                      "Position of the last message");
     exposition_gauge(e, "high_water_position", topic->mark,
                      "Position up to which consumers may read");
-    exposition_gauge(e, "high_water_blocked", topic->blocked != NULL,
-                     "1 if an open transaction holds the mark back");
+    if (!topic->hold_unread)
+        exposition_gauge(e, "high_water_blocked", topic->blocked != NULL,
+                         "1 if an open transaction holds the mark back");
 }
 
 static void write_undelivered(struct exposition *e,
@@ -45,6 +48,7 @@ static void write_consumer(struct exposition *e,
 {
     static const char *const states[] = {"new",    "running",    "paused",
                                          "halted", "rebuilding", NULL};
+    const bool has_progress = (report->unread & UNREAD_PROGRESS) == 0;
     int64_t owned = 0;
 
     for (size_t i = 0; states[i] != NULL; i++) {
@@ -58,20 +62,27 @@ static void write_consumer(struct exposition *e,
         if (c->owners[i].live)
             owned += (int64_t)c->owners[i].npartitions;
     exposition_labels(e, "consumer", c->name, "kind", c->type);
-    exposition_gauge(e, "consumer_position", c->position,
-                     "Position of the lowest checkpoint");
+    if (has_progress)
+        exposition_gauge(e, "consumer_position", c->position,
+                         "Position of the lowest checkpoint");
     if (c->lag != STATUS_UNKNOWN) {
         exposition_gauge(e, "consumer_lag_events", c->lag, "Unread messages");
         exposition_fraction(e, "consumer_lag_seconds", c->lag_us,
                             "Age of the oldest unread message");
     }
-    exposition_gauge(e, "consumer_stalled", status_problem_stalled(report, c),
-                     "1 if messages wait and the consumer does not advance");
-    exposition_gauge(e, "lease_owned", owned, "Partitions with a live owner");
-    exposition_fraction(e, "rebuild_progress_ratio",
-                        status_replay_percent(c) * 10000,
-                        "Progress of a rebuild; 1 without one");
-    write_undelivered(e, c, report->now_us);
+    if (c->lag != STATUS_UNKNOWN || !report->locks.met)
+        exposition_gauge(
+            e, "consumer_stalled", status_problem_stalled(report, c),
+            "1 if messages wait and the consumer does not advance");
+    if (!c->owners_unread)
+        exposition_gauge(e, "lease_owned", owned,
+                         "Partitions with a live owner");
+    if (has_progress)
+        exposition_fraction(e, "rebuild_progress_ratio",
+                            status_replay_percent(c) * 10000,
+                            "Progress of a rebuild; 1 without one");
+    if ((report->unread & UNREAD_UNDELIVERED) == 0)
+        write_undelivered(e, c, report->now_us);
 }
 
 static void write_sagas(struct exposition *e,
@@ -108,8 +119,11 @@ void status_metrics_write(const struct status_report *report,
     exposition_labels(e, NULL);
     exposition_gauge(e, "problems", (int64_t)report->nproblems,
                      "Problems that moontide status reports");
-    exposition_gauge(e, "scripts_refused", refused,
-                     "Hosts that refused the latest scripts");
+    exposition_gauge(e, "tables_locked", (int64_t)report->locks.tables.count,
+                     "Tables that another session keeps from being read");
+    if ((report->unread & UNREAD_SCRIPTS) == 0)
+        exposition_gauge(e, "scripts_refused", refused,
+                         "Hosts that refused the latest scripts");
     for (size_t i = 0; i < report->ntopics; i++)
         write_topic(e, &report->topics[i]);
     for (size_t i = 0; i < report->nconsumers; i++)
@@ -118,7 +132,7 @@ void status_metrics_write(const struct status_report *report,
     for (size_t i = 0; report->features[i] != NULL; i++) {
         const struct status_part *part = report->features[i]->status;
 
-        if (part != NULL && part->metrics != NULL)
+        if (part != NULL && part->metrics != NULL && !report->parts_unread[i])
             part->metrics(report->parts[i], report, script, e);
     }
 }

@@ -22,8 +22,10 @@ static void take_topic(void *arg, const struct read_model_topic_row *row)
         TEXT_ARGS(row->projection), since, TEXT_ARGS(row->projection));
 }
 
-enum status status_off_read(struct application *app,
-                            struct status_report *report, struct diag *diag)
+enum status status_off_read(struct status_reading *reading, struct diag *diag)
 {
+    struct application *app = reading->app;
+    struct status_report *report = reading->report;
+
     return read_model_off_list(app->db, take_topic, report, diag);
 }

@@ -5,11 +5,10 @@
 #ifndef HOST_APP_STATUS_STATUS_OFF_H
 #define HOST_APP_STATUS_STATUS_OFF_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
 /** Adds a note for each such topic, in the caller's transaction. */
-enum status status_off_read(struct application *app,
-                            struct status_report *report,
+enum status status_off_read(struct status_reading *reading,
                             struct diag *diag) MUST_CHECK;
 
 #endif

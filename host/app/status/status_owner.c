@@ -132,6 +132,15 @@ static enum status find_silent(const struct status_reading *reading,
 enum status status_owners_read(struct status_reading *reading,
                                struct diag *diag)
 {
+    enum status status = db_rows_each(reading->app->db, SQL(STATUS_OWNERS),
+                                      take, reading->report, diag);
+
+    return status == STATUS_OK ? find_silent(reading, diag) : status;
+}
+
+enum status status_owners_explain(struct status_reading *reading,
+                                  struct diag *diag)
+{
     const struct application *app = reading->app;
     enum status status = owner_each_abandoned(app->db, take_abandoned,
                                               reading->report, diag);
@@ -141,16 +150,13 @@ enum status status_owners_read(struct status_reading *reading,
         if (reading->report->consumers[i].lag > 0)
             status = read_reservation(reading, &reading->report->consumers[i],
                                       diag);
-    if (status != STATUS_OK)
-        return status;
-    status = db_rows_each(app->db, SQL(STATUS_OWNERS), take, reading->report,
-                          diag);
-    return status == STATUS_OK ? find_silent(reading, diag) : status;
+    return status;
 }
 
 bool status_owner_missing(const struct status_consumer *consumer)
 {
-    if (consumer->lag <= 0 || !status_word_is_in(consumer, CONSUMER_RUNNING))
+    if (consumer->lag <= 0 || consumer->owners_unread ||
+        !status_word_is_in(consumer, CONSUMER_RUNNING))
         return false;
     for (size_t i = 0; i < consumer->nowners; i++)
         if (!consumer->owners[i].live)

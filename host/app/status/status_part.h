@@ -37,6 +37,10 @@ struct status_part {
     /** Adds members to the report's JSON, or is NULL. The context is the
      * report. */
     void (*members)(struct result *r, const void *self);
+    /* The members that are null if a read meets a lock; ends with NULL. */
+    const char *keys[4];
+    /* Whether it finds rows by app/first_names.h; or NULL. */
+    bool (*uses_names)(const struct script *);
     bool leads; /* its members precede `compaction` */
     void (*metrics)(const void *self, const struct status_report *,
                     const struct script *, struct exposition *); /* or NULL */

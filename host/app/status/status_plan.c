@@ -2,6 +2,7 @@
 
 #include "app/deploy/plan/plan.h"
 #include "app/deploy/plan/plan_aggregates.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_word.h"
 
 static bool awaits_verdict(const struct status_consumer *consumer)
@@ -24,7 +25,7 @@ static enum status_forecast forecast_of(const struct plan *plan,
     return start == VERDICT_REBUILD ? FORECAST_REBUILD : FORECAST_NONE;
 }
 
-enum status status_plan_forecast(const struct status_reading *reading,
+enum status status_plan_forecast(struct status_reading *reading,
                                  struct diag *diag)
 {
     const struct status_report *report = reading->report;
@@ -43,16 +44,20 @@ enum status status_plan_forecast(const struct status_reading *reading,
         if (!made)
             status = plan_make_projections(&plan, diag);
         made = true;
-        consumer->forecast = forecast_of(&plan, consumer->name);
+        consumer->forecast = status == STATUS_OK
+                                 ? forecast_of(&plan, consumer->name)
+                                 : FORECAST_UNKNOWN;
     }
     plan_free(&plan);
     return status;
 }
 
-enum status status_plan_failing(struct application *app,
-                                const struct status_request *request,
-                                struct status_report *report, struct diag *diag)
+enum status status_plan_failing(struct status_reading *reading,
+                                struct diag *diag)
 {
+    struct application *app = reading->app;
+    const struct status_request *request = reading->request;
+    struct status_report *report = reading->report;
     struct plan plan = {.app = app,
                         .script = request->script != NULL ? request->script
                                                           : app->script,
@@ -122,7 +127,7 @@ static void refer_to_plan(const struct plan *plan, struct status_report *report)
     }
 }
 
-void status_plan_add(struct application *app, struct status_report *report)
+static void add_findings(struct application *app, struct status_report *report)
 {
     struct plan plan = {.app = app,
                         .script = app->script,
@@ -158,4 +163,24 @@ void status_plan_add(struct application *app, struct status_report *report)
     }
     refer_to_plan(&plan, report);
     plan_free(&plan);
+}
+
+void status_plan_add(struct application *app,
+                     const struct status_request *request,
+                     struct status_report *report)
+{
+    const struct status_reading reading = {.app = app,
+                                           .request = request,
+                                           .report = report,
+                                           .script = app->script};
+    enum status status = STATUS_OK;
+    struct diag ignored;
+
+    /* A plan needs most tables, and a connection that was checked. */
+    if (report->locks.met || report->locks.expected)
+        return;
+    status_lock_begin(&reading);
+    add_findings(app, report);
+    (void)status_lock_met(&reading, &status, &ignored);
+    status_lock_end(&reading);
 }

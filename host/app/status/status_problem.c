@@ -83,12 +83,16 @@ static const char *stall_cause(const struct status_report *report,
         return consumer->reserved;
     if (consumer->abandoned)
         return "start a host with the scripts that were deployed last";
+    if (report->locks.met && !status_owner_missing(consumer))
+        return "a locked table may stop it";
     if (consumer->nowners > 0)
         return status_owner_missing(consumer)
                    ? "the lease of its host has expired; start `moontide run` "
                      "with the scripts that were deployed last"
                    : "its host is stalled or has just stopped, or it waits for "
                      "a lock; see the host's log";
+    if ((report->unread & UNREAD_SCRIPTS) != 0)
+        return "no host has claimed it";
     return report->nscripts > 0 ? "no host has claimed it; see the hosts' logs"
                                 : "check that `moontide run` is running";
 }
@@ -185,8 +189,10 @@ static bool has_grade(const struct status_request *request,
     case GRADE_RISING:
         return consumer->rising >= STATUS_POLLS &&
                !status_problem_stalled(report, consumer);
-    default:
-        return is_undeclared(request, consumer);
+    default: /* its remedy depends on all of these */
+        return is_undeclared(request, consumer) &&
+               (report->unread &
+                (UNREAD_OWNERS | UNREAD_SHADOWS | UNREAD_INSTANCES)) == 0;
     }
 }
 

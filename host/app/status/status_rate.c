@@ -1,6 +1,7 @@
 #include "app/status/status_rate.h"
 
 #include "app/status/status_lag.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_owner.h"
 #include "engine/rows/registry.h"
 
@@ -124,6 +125,9 @@ enum status status_rate_read(struct status_reading *reading,
         if (then == NULL)
             continue;
         status = count_passed(reading, &counts, then, now, &passed, diag);
+        if (status != STATUS_OK ||
+            (report->locks.met && now->lag == STATUS_UNKNOWN))
+            continue;
         now->rate = (double)passed * (double)CLOCK_SECOND / (double)elapsed;
         judge_replay(now, then, elapsed);
         judge_lag(now, then, before);
@@ -139,12 +143,14 @@ static bool may_be_stalled(const struct status_report *report,
 {
     return consumer->lag > 0 && consumer->stalled_polls == polls - 1 &&
            consumer->blocking == 0 && !status_owner_missing(consumer) &&
-           (consumer->nowners > 0 || report->nscripts > 0);
+           (consumer->nowners > 0 || report->nscripts > 0 ||
+            consumer->owners_unread);
 }
 
 int64_t status_rate_pause(const struct status_report *report, int polls)
 {
     static const int64_t tenths[STATUS_POLLS] = {3, 9, 18};
+    int64_t pause = 0;
 
     for (size_t i = 0; polls <= STATUS_POLLS && i < report->nconsumers; i++) {
         const struct status_consumer *consumer = &report->consumers[i];
@@ -153,7 +159,7 @@ int64_t status_rate_pause(const struct status_report *report, int polls)
                 0 &&
             ((polls == 1 && consumer->replay_through != 0) ||
              may_be_stalled(report, consumer, polls)))
-            return tenths[polls - 1] * CLOCK_SECOND / 10;
+            pause = tenths[polls - 1] * CLOCK_SECOND / 10;
     }
-    return 0;
+    return status_lock_is_late(report, pause) ? 0 : pause;
 }

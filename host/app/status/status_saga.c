@@ -162,11 +162,12 @@ static enum status find_rejection(struct application *app,
     return STATUS_OK;
 }
 
-enum status status_saga_read(struct application *app,
-                             const struct status_request *request,
-                             struct status_report *report, struct diag *diag)
+enum status status_saga_inspect(struct status_reading *reading,
+                                struct diag *diag)
 {
-    struct reading reading = {request, report};
+    struct application *app = reading->app;
+    const struct status_request *request = reading->request;
+    struct status_report *report = reading->report;
     enum status status = find_undeclared(app, request, report, diag);
 
     if (status == STATUS_OK)
@@ -178,9 +179,18 @@ enum status status_saga_read(struct application *app,
             status = undeclared_sagas(app, consumer->type, consumer->name,
                                       &consumer->sagas, diag);
     }
-    if (status == STATUS_OK)
-        status = db_rows_each(app->db, SQL(STATUS_SAGA_STEPS), take_row,
-                              &reading, diag);
+    return status;
+}
+
+enum status status_saga_read(struct status_reading *reading, struct diag *diag)
+{
+    struct application *app = reading->app;
+    const struct status_request *request = reading->request;
+    struct status_report *report = reading->report;
+    struct reading own = {request, report};
+    enum status status = db_rows_each(app->db, SQL(STATUS_SAGA_STEPS), take_row,
+                                      &own, diag);
+
     for (size_t i = 0; status == STATUS_OK && i < report->nsagas; i++)
         status = find_rejection(app, request, &report->sagas[i], &report->arena,
                                 diag);

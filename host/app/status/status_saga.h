@@ -5,15 +5,18 @@
 #ifndef HOST_APP_STATUS_STATUS_SAGA_H
 #define HOST_APP_STATUS_STATUS_SAGA_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
 /** Fills report->sagas for the requested consumer, or for all. */
-enum status status_saga_read(struct application *app,
-                             const struct status_request *request,
-                             struct status_report *report,
+enum status status_saga_read(struct status_reading *reading,
                              struct diag *diag) MUST_CHECK;
 
 /** Adds a problem to report->problems for each entry of report->sagas. */
 void status_saga_problems(struct status_report *report);
+
+/** Reports the stored sagas that do not fit the scripts, and counts those of
+ * undeclared consumers. */
+enum status status_saga_inspect(struct status_reading *reading,
+                                struct diag *diag) MUST_CHECK;
 
 #endif

@@ -50,18 +50,20 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status status_scripts_read(struct application *app,
-                                struct status_report *report, struct diag *diag)
+enum status status_scripts_read(struct status_reading *reading,
+                                struct diag *diag)
 {
-    struct reading reading = {.report = report};
+    struct application *app = reading->app;
+    struct status_report *report = reading->report;
+    struct reading own = {.report = report};
     size_t running = 0;
-    enum status status = db_now(app->db, &reading.gone_at, diag);
+    enum status status = db_now(app->db, &own.gone_at, diag);
 
-    reading.gone_at -= running_hosts_timeout(app);
+    own.gone_at -= running_hosts_timeout(app);
     if (status == STATUS_OK)
         status = db_rows_each(app->db,
                               SQL(SCRIPT_VERSIONS_READ, db_integer(ROWS)),
-                              take_row, &reading, diag);
+                              take_row, &own, diag);
     for (size_t i = 0; i < report->nscripts; i++)
         if (report->scripts[i].runs)
             report->scripts[running++] = report->scripts[i];

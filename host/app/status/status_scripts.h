@@ -5,11 +5,10 @@
 #ifndef HOST_APP_STATUS_STATUS_SCRIPTS_H
 #define HOST_APP_STATUS_STATUS_SCRIPTS_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
 /** Fills report->scripts; in the caller's transaction. */
-enum status status_scripts_read(struct application *app,
-                                struct status_report *report,
+enum status status_scripts_read(struct status_reading *reading,
                                 struct diag *diag) MUST_CHECK;
 
 /** Adds a problem for each host that has refused the saved scripts. */

@@ -110,10 +110,12 @@ static void apply(const struct shadow *s, const struct status_request *request,
     }
 }
 
-enum status status_shadow_read(struct application *app,
-                               const struct status_request *request,
-                               struct status_report *report, struct diag *diag)
+enum status status_shadow_read(struct status_reading *reading,
+                               struct diag *diag)
 {
+    struct application *app = reading->app;
+    const struct status_request *request = reading->request;
+    struct status_report *report = reading->report;
     enum status status = STATUS_OK;
 
     for (size_t i = report->nconsumers; status == STATUS_OK && i-- > 0;) {

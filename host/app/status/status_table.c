@@ -189,10 +189,12 @@ static bool has_table(const struct status_consumer *consumer)
                0;
 }
 
-enum status status_tables_read(struct application *app,
-                               const struct status_request *request,
-                               struct status_report *report, struct diag *diag)
+enum status status_tables_read(struct status_reading *reading,
+                               struct diag *diag)
 {
+    struct application *app = reading->app;
+    const struct status_request *request = reading->request;
+    struct status_report *report = reading->report;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++) {

@@ -5,14 +5,12 @@
 #ifndef HOST_APP_STATUS_STATUS_TABLE_H
 #define HOST_APP_STATUS_STATUS_TABLE_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
 /**
  * Fills table_problem of the report's consumers. Call it outside a transaction.
  */
-enum status status_tables_read(struct application *app,
-                               const struct status_request *request,
-                               struct status_report *report,
+enum status status_tables_read(struct status_reading *reading,
                                struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,11 +1,15 @@
 #include "app/status/status_table_source.h"
 
 #include "app/status/status_consumer.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_word.h"
 #include "base/system.h"
 #include "store/source/source.h"
 
 #define ANSWER_WAIT_US (3 * CLOCK_SECOND)
+/* The wait after a lock or a silent source, so that such waits do not add up.
+ */
+#define SHORT_WAIT_US (CLOCK_SECOND / 2)
 
 /* A mark is reported as held back only if it stays held for this many polls,
  * because short transactions constantly hold it back briefly. It is a problem
@@ -30,11 +34,11 @@ static enum status await_mark(struct source *source, int64_t goal,
     return status;
 }
 
-static enum status poll_source(struct source *source,
+static enum status poll_source(struct source *source, int64_t wait_us,
                                struct source_state *state, bool *held_long,
                                struct diag *diag)
 {
-    enum status status = source_poll(source, ANSWER_WAIT_US, state, diag);
+    enum status status = source_poll(source, wait_us, state, diag);
     const int64_t goal = state->mark.end;
     struct source_state later;
 
@@ -89,16 +93,34 @@ static void add_warnings(struct application *app, struct arena *arena,
     buffer_free(&text);
 }
 
-static void add_topic(struct application *app, struct status_report *report,
-                      const char *source)
+static bool has_silent(const struct status_report *report)
 {
+    for (size_t i = 0; report != NULL && i < report->ntopics; i++)
+        if (report->topics[i].silent)
+            return true;
+    return false;
+}
+
+static int64_t answer_wait(const struct status_reading *reading)
+{
+    return reading->report->locks.met || has_silent(reading->report) ||
+                   has_silent(reading->request->before)
+               ? SHORT_WAIT_US
+               : ANSWER_WAIT_US;
+}
+
+static void add_topic(const struct status_reading *reading, const char *source)
+{
+    struct application *app = reading->app;
+    struct status_report *report = reading->report;
     struct arena *arena = &report->arena;
     const char *name = joined(arena, TOPIC_TABLE, source, "");
     struct source_state state = {.rule = NULL};
     struct diag error;
     bool held_long;
     enum status status = poll_source(source_of(topics_find(&app->topics, name)),
-                                     &state, &held_long, &error);
+                                     answer_wait(reading), &state, &held_long,
+                                     &error);
     struct status_topic *topics = arena_alloc(arena, (report->ntopics + 1) *
                                                          sizeof(*topics));
 
@@ -115,6 +137,8 @@ static void add_topic(struct application *app, struct status_report *report,
                        : NULL,
         .held_long = held_long,
         .rule = state.rule,
+        .unread = status != STATUS_OK && state.rule == NULL,
+        .silent = status == STATUS_UNAVAILABLE || status == STATUS_CONFLICT,
     };
     if (status != STATUS_OK)
         status_table_source_fail(report, name, &error);
@@ -122,16 +146,21 @@ static void add_topic(struct application *app, struct status_report *report,
         add_warnings(app, arena, &topics[report->ntopics - 1], &state.findings);
 }
 
-void status_table_source_read(struct application *app,
-                              struct status_report *report)
+enum status status_table_source_read(struct status_reading *reading,
+                                     struct diag *diag)
 {
+    struct application *app = reading->app;
     const struct source_declarations *sources;
+    enum status status = STATUS_OK;
 
     if (app->script == NULL)
-        return;
+        return STATUS_OK;
     sources = script_sources(app->script);
-    for (size_t i = 0; i < sources->count; i++)
-        add_topic(app, report, sources->items[i].text[SOURCE_NAME]);
+    for (size_t i = 0; status == STATUS_OK && i < sources->count; i++) {
+        add_topic(reading, sources->items[i].text[SOURCE_NAME]);
+        (void)status_lock_met(reading, &status, diag);
+    }
+    return status;
 }
 
 void status_table_source_fail(struct status_report *report, const char *topic,

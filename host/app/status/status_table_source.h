@@ -6,11 +6,11 @@
 #ifndef HOST_APP_STATUS_STATUS_TABLE_SOURCE_H
 #define HOST_APP_STATUS_STATUS_TABLE_SOURCE_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
 /** Polls the sources and adds them to report->topics. */
-void status_table_source_read(struct application *app,
-                              struct status_report *report);
+enum status status_table_source_read(struct status_reading *reading,
+                                     struct diag *diag);
 
 /** Records an error of a source's topic. */
 void status_table_source_fail(struct status_report *report, const char *topic,

@@ -57,10 +57,11 @@ static void add_notes(struct status_report *report,
     map_free(&noted);
 }
 
-enum status status_tags_read(struct application *app,
-                             const struct status_request *request,
-                             struct status_report *report, struct diag *diag)
+enum status status_tags_read(struct status_reading *reading, struct diag *diag)
 {
+    struct application *app = reading->app;
+    const struct status_request *request = reading->request;
+    struct status_report *report = reading->report;
     const struct script *script = request->script != NULL ? request->script
                                                           : app->script;
     enum tagging_obstacle obstacle;

@@ -5,12 +5,10 @@
 #ifndef HOST_APP_STATUS_STATUS_TAGS_H
 #define HOST_APP_STATUS_STATUS_TAGS_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
 /** Adds to report->notes, in its own transaction. */
-enum status status_tags_read(struct application *app,
-                             const struct status_request *request,
-                             struct status_report *report,
+enum status status_tags_read(struct status_reading *reading,
                              struct diag *diag) MUST_CHECK;
 
 #endif

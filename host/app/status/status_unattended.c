@@ -13,7 +13,9 @@ bool status_unattended_confirm(const struct status_reading *reading,
 {
     struct status_report *report = reading->report;
     const int64_t until = report->taken_us +
-                          (report->nscripts > 0 ? PATIENCE_US : 0);
+                          (report->nscripts > 0 && !report->locks.met
+                               ? PATIENCE_US
+                               : 0);
     bool unattended = true;
     struct diag diag;
     int64_t now;
@@ -42,7 +44,8 @@ void status_unattended_say(struct status_report *report, const char *owner,
         report, true,
         "%s '%s' has due %s, but none was attempted in the last %d s; %s",
         owner, name, work, (int)(STATUS_UNATTENDED_US / CLOCK_SECOND),
-        report->nscripts > 0
+        report->locks.met ? "a locked table may stop the hosts"
+        : report->nscripts > 0
             ? "check the logs and scripts of the running hosts"
             : "start a host with `moontide run`, or wait for the hosts to "
               "reconnect after a database outage");

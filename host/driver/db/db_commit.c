@@ -177,6 +177,7 @@ enum status db_core_clear(struct db *db, struct diag *diag)
         wait_for_answer(db);
     if (!db->in_transaction)
         note_end(&db->pending_commit);
+    db_patience_apply(db);
     return db_core_ready(db, diag);
 }
 

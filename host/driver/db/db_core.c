@@ -65,6 +65,7 @@ enum status db_core_record_status(struct db *db, enum status status,
     }
     db->race_failed = false;
     db_core_blame(DB_HOST, status, diag);
+    db_patience_record(db, diag);
     if (status == STATUS_LOST)
         db_core_lost(db, diag);
     if (status == STATUS_PERMANENT) /* a table may have been altered */
@@ -166,6 +167,8 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
 
     if (status != STATUS_OK)
         return status;
+    if (db_patience_check(db, sql, diag) != STATUS_OK)
+        return db_core_record_status(db, diag->status, diag);
     if (!sql->reads)
         db_core_writes(db);
     phase = db_meter_begin(db);

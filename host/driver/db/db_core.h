@@ -8,6 +8,7 @@
 
 #include "base/buffer.h"
 #include "driver/db/db_meter.h"
+#include "driver/db/db_patience.h"
 #include "driver/db/ddl_wait.h"
 #include "driver/db/driver.h"
 #include "driver/db/queue.h"
@@ -70,6 +71,7 @@ struct db {
 
     struct traits_entry *traits; /* driver/db/traits.c */
     struct ddl_wait ddl_wait;
+    struct db_patience patience;
     struct queue queue;
     struct db_pending_commit pending_commit;
     struct db_commit_call *calls; /* driver/db/db_on_commit.c */

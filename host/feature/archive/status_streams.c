@@ -146,4 +146,5 @@ const struct status_part status_streams_part = {
     .size = sizeof(struct status_closed),
     .read[STATUS_TABLES] = read_all,
     .members = members,
+    .keys = {"streams", "archives"},
 };

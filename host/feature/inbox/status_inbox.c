@@ -190,9 +190,16 @@ static void write_metrics(const void *self, const struct status_report *report,
         write_inbox(e, &own->items[i]);
 }
 
+static bool uses_names(const struct script *script)
+{
+    return script_inboxes(script)->count > 0;
+}
+
 const struct status_part status_inbox_part = {
     .size = sizeof(struct status_inboxes),
     .read = {[STATUS_SNAPSHOT] = read_states, [STATUS_URGENT] = add_problems},
     .members = members,
+    .keys = {"inboxes"},
+    .uses_names = uses_names,
     .metrics = write_metrics,
 };

@@ -1,5 +1,7 @@
 #include "feature/jobs/status_intake.h"
 
+#include "app/status/status_json.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_word.h"
 #include "app/typed_events.h"
 #include "feature/jobs/schedules.h"
@@ -151,12 +153,14 @@ void status_intake_add(const struct status_reading *reading,
     struct diag diag;
     bool exists = false;
     int64_t now;
+    enum status status = status_intake_schedules(app, script, &report->arena,
+                                                 intake, &diag);
 
+    intake->schedules_unread = status_lock_met(reading, &status, &diag);
     /* An application without these features needs no privileges on their
      * tables. */
-    if (status_intake_schedules(app, script, &report->arena, intake, &diag) !=
-            STATUS_OK &&
-        script != NULL && script_schedules(script)->count > 0) {
+    if (status != STATUS_OK && script != NULL &&
+        script_schedules(script)->count > 0) {
         buffer_printf(&sentence, "the schedules cannot be read: %s",
                       diag.message);
         status_word_keep(report, true, &sentence);
@@ -170,6 +174,7 @@ void status_intake_add(const struct status_reading *reading,
         request_store_counts(&env, &intake->requests, &diag) == STATUS_OK &&
         db_clock(env.db, &now, &diag) == STATUS_OK)
         add_request_problems(report, &intake->requests, now, &sentence);
+    intake->requests_unread = status_lock_met(reading, &status, &diag);
     buffer_free(&sentence);
 }
 
@@ -212,8 +217,10 @@ void status_intake_members(struct result *r, const void *value)
 {
     const struct status_intake *intake = value;
 
-    status_intake_schedules_member(r, intake);
-    result_object(r, "job_requests",
-                  RESULT_OF(intake->requests, request_members),
-                  &intake->requests);
+    if (status_json_known(r, "schedules", intake->schedules_unread))
+        status_intake_schedules_member(r, intake);
+    if (status_json_known(r, "job_requests", intake->requests_unread))
+        result_object(r, "job_requests",
+                      RESULT_OF(intake->requests, request_members),
+                      &intake->requests);
 }

@@ -24,6 +24,7 @@ struct status_intake {
     size_t nschedules;
     struct schedule_rows stored;
     struct request_counts requests;
+    bool schedules_unread, requests_unread; /* because of a lock */
     int64_t now; /* current time on the clock of the due times */
 };
 

@@ -1,5 +1,7 @@
 #include "feature/jobs/status_jobs.h"
 
+#include "app/status/status_json.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_word.h"
 #include "app/typed_events.h"
 #include "feature/jobs/job_throttle.h"
@@ -52,11 +54,14 @@ static enum status read_all(void *self, const struct status_reading *reading,
     struct status_report *report = reading->report;
     const struct typed_env env = typed_events_env(reading->app, reading->script,
                                                   &report->arena);
+    enum status status = job_view_counts(&env, &own->counts, diag);
 
+    own->counts_unread = status_lock_met(reading, &status, diag);
+    if (own->counts_unread)
+        own->counts.count = 0;
     /* An application without typed listeners needs no privileges on these
      * tables. */
-    if (job_view_counts(&env, &own->counts, diag) != STATUS_OK &&
-        env.types != NULL && env.types->nlisteners > 0)
+    if (status != STATUS_OK && env.types != NULL && env.types->nlisteners > 0)
         status_word_say(report, true, "the jobs cannot be read: %s",
                         diag->message);
     for (size_t i = 0; i < own->counts.count; i++) {
@@ -78,6 +83,7 @@ static enum status read_all(void *self, const struct status_reading *reading,
         add_problem(report, count->listener, count->blocked, "blocked",
                     "restore the handler, set renamed_from, or delete");
     }
+    (void)status_lock_met(reading, &status, diag);
     status_intake_add(reading, &own->intake);
     return STATUS_OK;
 }
@@ -86,7 +92,8 @@ static void members(struct result *r, const void *self)
 {
     const struct status_jobs *own = self;
 
-    job_view_counts_member(r, &own->counts);
+    if (status_json_known(r, "jobs", own->counts_unread))
+        job_view_counts_member(r, &own->counts);
     status_intake_members(r, &own->intake);
 }
 
@@ -119,5 +126,6 @@ const struct status_part status_jobs_part = {
     .size = sizeof(struct status_jobs),
     .read[STATUS_LAST] = read_all,
     .members = members,
+    .keys = {"jobs", "schedules", "job_requests"},
     .metrics = write_metrics,
 };

@@ -10,6 +10,7 @@
 
 struct status_jobs {
     struct job_counts counts;
+    bool counts_unread; /* because of a lock */
     struct status_intake intake;
 };
 

@@ -62,4 +62,5 @@ const struct status_part status_notes_part = {
     .size = sizeof(struct figures),
     .read[STATUS_ALWAYS] = read_notes,
     .members = members,
+    .keys = {"note_counts"},
 };

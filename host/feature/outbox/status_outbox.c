@@ -362,10 +362,17 @@ static void write_metrics(const void *self, const struct status_report *report,
     }
 }
 
+static bool uses_names(const struct script *script)
+{
+    return script_publishers(script)->noutboxes > 0;
+}
+
 const struct status_part status_outbox_part = {
     .size = sizeof(struct status_outbox),
     .read = {[STATUS_ALWAYS] = read_pending, [STATUS_LAST] = read_rest},
     .members = members,
+    .keys = {"outbox"},
+    .uses_names = uses_names,
     .leads = true,
     .metrics = write_metrics,
 };

@@ -14,11 +14,13 @@ export const token = {
 export const access = { operate: false, forget: false, scopes: /** @type {string[]} */ ([]) };
 
 export class ApiError extends Error {
-  /** @param {number} code 0 without a response @param {string} message @param {unknown} [details] of a rejection */
-  constructor(code, message, details) {
+  /** @param {number} code 0 without a response @param {string} message @param {unknown} [details] of a rejection
+   * @param {Api.Status} [report] the readable part of a status */
+  constructor(code, message, details, report) {
     super(message);
     this.code = code;
     this.details = details;
+    this.report = report;
   }
 }
 
@@ -65,7 +67,8 @@ async function request(url, body, more) {
   const response = await sent.catch(() => { throw new ApiError(0, "The host does not respond."); });
   if (response.ok) return JSON.parse(await response.text(), keepDigits);
   const problem = await response.text().then((text) => JSON.parse(text, keepDigits)).catch(() => ({}));
-  throw new ApiError(response.status, problem.detail ?? `The server returned status ${response.status}.`, problem.details);
+  throw new ApiError(response.status, problem.detail ?? `The server returned status ${response.status}.`, problem.details,
+    problem.findings && problem);
 }
 
 /**

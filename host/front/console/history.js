@@ -47,7 +47,7 @@ export function record({ topics, consumers }) {
   if (at - (samples.at(-1)?.at ?? 0) < MIN_INTERVAL_MS) return;
   samples.push({
     at,
-    topic: new Map(topics.map((t) => [t.name, t.end])),
+    topic: new Map(topics.flatMap((t) => t.end === null ? [] : [[t.name, t.end]])),
     consumer: new Map(consumers.map((c) => [c.name, positionOf(c, topics)])),
     lag: new Map(consumers.map((c) => [c.name, c.lag?.messages ?? 0])),
     failed: new Map(consumers.map((c) => [c.name, c.failed_messages])),

@@ -5,6 +5,7 @@ import { drawCharts } from "./charts.js";
 import { byId, h, render, svg } from "./dom.js";
 import { count, sum } from "./format.js";
 import { follow, record } from "./history.js";
+import { getStatus, isPartial, unlessUnread } from "./partial.js";
 import { aggregates } from "./screen_aggregates.js";
 import { consumers } from "./screen_consumers.js";
 import { deadLetters } from "./screen_dead_letters.js";
@@ -75,7 +76,7 @@ function route() {
 
 function drawNavigation() {
   render(byId("navigation"), SCREENS.map((screen) => {
-    const [alerts, query] = (status && screen.alerts?.(status))?.find(([total]) => total > 0) ?? [];
+    const [alerts, query] = unlessUnread(() => status && screen.alerts?.(status), [])?.find(([total]) => total > 0) ?? [];
     return h("a", { href: href(screen.path, query), "aria-current": screen === route().screen && "page" },
       svg("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, svg("path", { d: screen.icon })),
       screen.title, !!alerts && h("span", { class: "badge bad" }, count(alerts)));
@@ -135,12 +136,12 @@ function showFailure(error) {
 async function load(sample) {
   const { screen, query } = route();
   const [current, { declarations }, { scopes }] =
-    await Promise.all([get("status", { sample }), get("declarations"), get("session"), follow()]);
+    await Promise.all([getStatus(sample), get("declarations"), get("session"), follow()]);
   access.operate = scopes.includes("operate");
   access.forget = scopes.includes("forget");
   access.scopes = scopes;
   status = current;
-  record(status);
+  if (!isPartial(status)) record(status);
   return screen ? screen.view({ query, sample, status, declarations }) : empty("Not found", link("Go to the overview", ""));
 }
 

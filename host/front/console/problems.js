@@ -5,6 +5,7 @@ import { errorText } from "./code.js";
 import { h } from "./dom.js";
 import { count, plural, words } from "./format.js";
 import { bulkButton } from "./list.js";
+import { unlessUnread } from "./partial.js";
 import { letterList } from "./screen_dead_letters.js";
 import { deadlineList } from "./screen_deadlines.js";
 import { inboxList } from "./screen_inbox.js";
@@ -30,12 +31,14 @@ const consumer = (name) => href("consumers", { name });
 /** @param {string} name */
 const resume = (name) => action("Resume", "consumers/{consumer}/resume", { consumer: name });
 /** @param {string} name @param {Api.Status} status */
-const haltReason = (name, status) => status.consumers.find((c) => c.name === name)?.halt_reason ?? "";
+const haltReason = (name, status) => unlessUnread(() => status.consumers.find((c) => c.name === name)?.halt_reason ?? "", "unknown");
 /** @template Row @param {import("./list.js").List<Row>} list @param {Query} query */
 const retry = (list, query) => list.operations && bulkButton(list, list.operations[0], query);
 
 /** The kinds of findings, the most urgent first. Stopped work ranks above single failures. @type {Record<string, Kind>} */
 const KINDS = {
+  disk_full: { label: "disk full", tone: "bad" },
+  table_locked: { label: "locked", tone: "bad" },
   missing_key: { label: "schema", tone: "bad" },
   topic_restored: { label: "restored", tone: "bad" },
   scripts_invalid: { label: "scripts", tone: "bad", href: () => href("scripts") },

@@ -2,6 +2,7 @@ import { chart } from "./charts.js";
 import { h } from "./dom.js";
 import { count, plural, rate, sum } from "./format.js";
 import { rateOf, samples } from "./history.js";
+import { isPartial, unlessUnread } from "./partial.js";
 import { problemRows, ranked } from "./problems.js";
 import { byUrgency, consumerTable } from "./screen_consumers.js";
 import { topicLink } from "./screen_events.js";
@@ -18,31 +19,50 @@ async function problemPanel(status, all) {
     : h("p", { class: "padded" }, "No problems."), problems.length > 1 && muted("The most urgent first"));
 }
 
+/** @param {() => Child} read */
+const figure = (read) => unlessUnread(read, muted("unknown"));
+
+/** @param {Api.Status} status */
+function largestLag(status) {
+  const { consumers } = status;
+  return isPartial(status) && consumers.some((c) => c.declared && !c.lag) ? muted("unknown")
+    : link(count(Math.max(0, ...consumers.map((c) => c.lag?.messages ?? 0))), "consumers");
+}
+
+/** @param {Api.Status} status */
+const consumerPanel = ({ consumers }) => panel("Consumers", consumerTable(byUrgency(consumers).slice(0, CONSUMERS_SHOWN)),
+  consumers.length > CONSUMERS_SHOWN && link(`All ${count(consumers.length)} consumers`, "consumers"));
+
+/** @param {Api.Status} status */
+const topicPanel = ({ topics }) => panel("Topics", table(topics, (t) => t.name, {
+  "Topic": (t) => topicLink(t.name),
+  "Last position": (t) => t.end === null ? null : count(t.end),
+  "Readable through": (t) => [t.mark !== null && count(t.mark), t.held && h("span", { class: "wrap muted" }, t.held)],
+  "Rate": (t) => rate(rateOf("topic", t.name)),
+}));
+
+/** @param {Api.Status} status */
+const running = ({ consumers }) =>
+  `${consumers.filter((c) => c.state === "RUNNING").length} of ${plural(consumers.length, "consumer")} running`;
+
 /** @param {Context} context */
 export async function overview({ query, status }) {
-  const { problems, notes, consumers, topics, outbox, jobs, streams, archives } = status;
-  const running = consumers.filter((c) => c.state === "RUNNING").length;
+  const { problems, notes, streams, archives } = status;
   const toProblems = () => document.querySelector("[aria-label=Problems]")?.scrollIntoView();
   return [
-    heading("Overview", `${running} of ${plural(consumers.length, "consumer")} running`),
+    heading("Overview", unlessUnread(() => running(status), "The consumers are unknown")),
     facts({
       "Problems": h("button", { class: `link figure ${problems.length ? "bad" : "good"}`, onclick: toProblems }, count(problems.length)),
-      "Appended": rate(samples.length > 1 ? sum(topics.map((t) => rateOf("topic", t.name) ?? 0)) : undefined),
-      "Largest lag": link(count(Math.max(0, ...consumers.map((c) => c.lag?.messages ?? 0))), "consumers"),
-      "Failed messages": link(count(sum(consumers.map((c) => c.failed_messages))), "dead-letters"),
-      "Outbox pending": link(count(sum(outbox.map((o) => o.pending))), "outbox", { status: "pending" }),
-      "Jobs pending": link(count(sum(jobs.map((j) => j.pending))), "jobs", { status: "pending" }),
+      "Appended": figure(() => rate(samples.length > 1 ? sum(status.topics.map((t) => rateOf("topic", t.name) ?? 0)) : undefined)),
+      "Largest lag": figure(() => largestLag(status)),
+      "Failed messages": figure(() => link(count(sum(status.consumers.map((c) => c.failed_messages))), "dead-letters")),
+      "Outbox pending": figure(() => link(count(sum(status.outbox.map((o) => o.pending))), "outbox", { status: "pending" })),
+      "Jobs pending": figure(() => link(count(sum(status.jobs.map((j) => j.pending))), "jobs", { status: "pending" })),
     }, "tiles"),
     columns(chart("Appended per second", "topic"), chart("Lag in messages", "lag"), chart("Failed messages", "failed")),
     await problemPanel(status, !!query.problems),
-    panel("Consumers", consumerTable(byUrgency(consumers).slice(0, CONSUMERS_SHOWN)),
-      consumers.length > CONSUMERS_SHOWN && link(`All ${count(consumers.length)} consumers`, "consumers")),
-    panel("Topics", table(topics, (t) => t.name, {
-      "Topic": (t) => topicLink(t.name),
-      "Last position": (t) => count(t.end),
-      "Readable through": (t) => [count(t.mark), t.held && h("span", { class: "wrap muted" }, t.held)],
-      "Rate": (t) => rate(rateOf("topic", t.name)),
-    })),
+    unlessUnread(() => consumerPanel(status), null),
+    unlessUnread(() => topicPanel(status), null),
     streams && panel("Streams", table(streams, (s) => s.aggregate, {
       "Aggregate": (s) => s.aggregate,
       "Closed": (s) => count(s.closed),

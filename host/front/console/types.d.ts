@@ -2,6 +2,7 @@
 declare namespace Api {
   type Args = Record<string, string | number | boolean | string[] | undefined>;
   interface Consumer {
+    declared: boolean;
     name: string; type: string; source: string; state: string; halt_reason?: string; state_since?: string;
     sources?: { name: string }[];
     position: number; rebuild_due: boolean;
@@ -31,7 +32,7 @@ declare namespace Api {
   interface JobRequest { id: string; type: string; status: string; requested_at: string; last_error: string | null }
   interface Status {
     activity?: Activity[];
-    topics: { name: string; mark: number; end: number; held?: string }[];
+    topics: { name: string; mark: number | null; end: number | null; held?: string }[];
     streams?: { aggregate: string; closed: number; archived: number }[];
     archives?: { file: string; state: string; streams: number }[];
     consumers: Consumer[];

@@ -59,7 +59,8 @@ static void topic_member(struct result *r, const void *value)
 {
     const struct status_topic *topic = value;
 
-    result_integer(r, result_name(r, topic->name), topic->end);
+    if (result_if(r, !topic->unread))
+        result_integer(r, result_name(r, topic->name), topic->end);
 }
 
 /* Omits zeros, which keeps the samples of a healthy host small. */
@@ -145,9 +146,10 @@ static bool take_sample(struct admin_history *history, struct sample *sample)
     if (status != STATUS_OK)
         return false;
     *sample = (struct sample){.at = report.now_us, .json = BUFFER_EMPTY};
-    result_add(&sample->json, &sample_type, &report);
+    if (!report.locks.met)
+        result_add(&sample->json, &sample_type, &report);
     status_report_free(&report);
-    return true;
+    return sample->json.len > 0;
 }
 
 /* --- the ring ------------------------------------------------------------- */

@@ -1,5 +1,6 @@
 #include "front/http/pool.h"
 
+#include "app/status/status_lock.h"
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "base/system.h"
@@ -251,6 +252,22 @@ static void report_write(const struct admin_options *options,
         (void)kill(options->supervisor, ADMIN_WROTE_SIGNAL);
 }
 
+/* A status report must name the lock that keeps the session from opening. Its
+ * connection is unchecked, so no other request may use it. */
+static bool run_unchecked(struct admin_session *session,
+                          const struct op_context *context,
+                          struct admin_request **batch, size_t count)
+{
+    struct diag ignored;
+
+    admin_session_disconnect(session);
+    if (status_lock_connect(&session->app, &ignored) != STATUS_OK)
+        return false;
+    batch[0]->task->run(context, batch, count);
+    admin_session_disconnect(session);
+    return true;
+}
+
 static void run_batch(struct thread *thread, struct admin_request **batch,
                       size_t count)
 {
@@ -264,6 +281,10 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
                              ? admin_session_load(session, options, &diag)
                              : admin_session_refresh(session, options, &diag);
 
+    if (task->lane == ADMIN_LANE_MONITOR && status != STATUS_OK &&
+        db_is_lock_timeout(&diag) &&
+        run_unchecked(session, &context, batch, count))
+        return;
     if (found_lock(task, status)) {
         for (size_t i = 0; i < count; i++) {
             admin_fail(batch[i], &diag);

@@ -2,6 +2,7 @@
  * line they poll again to confirm a stall, but hold no thread in between. */
 #include "app/ops/operate/op_consumers.h"
 #include "app/status/status_json.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_metrics.h"
 #include "app/status/status_rate.h"
 #include "base/telemetry/metrics.h"
@@ -79,12 +80,21 @@ static void run_json(const struct op_context *context,
 {
     const struct status_report *report = sample(context->app, requests[0]);
     struct op_call *call = &requests[0]->call;
+    struct diag diag;
 
     (void)count;
     if (report == NULL)
         return;
     status_json_write(report, &call->json);
-    admin_finish(requests[0], STATUS_OK, NULL);
+    if (status_lock_failure(report, &diag) == STATUS_OK) {
+        admin_finish(requests[0], STATUS_OK, NULL);
+        return;
+    }
+    /* The schema of a successful answer allows no unread figures. */
+    admin_fail(requests[0], &diag);
+    admin_problem_extend(requests[0],
+                         (struct text){call->json.data, call->json.len - 1});
+    buffer_clear(&call->json);
 }
 
 static void run_metrics(const struct op_context *context,

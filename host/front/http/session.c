@@ -12,7 +12,7 @@ void admin_session_release(struct admin_session *session)
                              session->app.db, session->lost);
 }
 
-static void disconnect(struct admin_session *session)
+void admin_session_disconnect(struct admin_session *session)
 {
     admin_session_release(session);
     application_disconnect(&session->app);
@@ -29,7 +29,7 @@ static enum status load(struct admin_session *session, int fd,
      * the scripts from the routes that need none. */
     if (session->lost ||
         (session->connections != NULL && session->loan.connection == NULL))
-        disconnect(session);
+        admin_session_disconnect(session);
     if (status == STATUS_OK)
         status = application_script(&session->app, buffer_text(&bundle),
                                     &script, diag);
@@ -101,7 +101,7 @@ static enum status borrow(struct admin_session *session, unsigned needs,
     session->era = session->loan.era;
     session->lost = false;
     if (status != STATUS_OK)
-        disconnect(session);
+        admin_session_disconnect(session);
     return status;
 }
 

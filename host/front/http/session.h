@@ -50,4 +50,7 @@ void admin_session_release(struct admin_session *session);
 void admin_session_rest(struct admin_session *session);
 void admin_session_close(struct admin_session *session);
 
+/** Gives up the connection. The next admin_session_refresh obtains one. */
+void admin_session_disconnect(struct admin_session *session);
+
 #endif

@@ -165,10 +165,11 @@ describe("the monitoring example", function()
       up = "1+0", rebuild_progress_ratio = "1+0", topic_end_position = "5+9", high_water_position = "0+9",
       consumer_stalled = "0+0", consumer_lag_seconds = "1+0", dead_letters = "0+0", outbox_oldest_seconds = "1+0",
       inbox_unavailable = "0+0", inbox_dead_letters = "0+0", deadline_overdue = "0+0", deadline_dead_letters = "0+0",
-      worker_restarts_total = "9+0", jobs_failed = "0+0", jobs_blocked = "0+0",
+      worker_restarts_total = "9+0", jobs_failed = "0+0", jobs_blocked = "0+0", tables_locked = "0+0",
       ['jobs_pending{listener="mail"}'] = "3+0", ['events_handled_total{consumer="mail"}'] = "0+5",
     }
     local cases = {
+      TableLocked = { tables_locked = "1+0" },
       Down = { up = "0+0" }, ConsumerHalted = { ['consumer_status{status="halted"}'] = "1+0" },
       ConsumerStalled = { consumer_stalled = "1+0" }, ConsumerLagging = { consumer_lag_seconds = "90+0" },
       DeadLetters = { dead_letters = "1+0" }, HighWaterMarkBlocked = { high_water_position = "0+0" },

@@ -171,6 +171,12 @@ static void every_statement_fits_the_tables(void **state)
     open_store(f, &s);
     raw_run(f, WITH_EXACT(f, "SET NAMES utf8mb4 COLLATE ", ""));
     raw_run(f, "SET sql_mode = 'ANSI_QUOTES,STRICT_ALL_TABLES'");
+    /* Two statements of `status` read the tables of MariaDB's plugins. */
+    if (strcmp(db_dialect(f->db), "mysql") == 0) {
+        raw_run(f, "INSTALL PLUGIN IF NOT EXISTS disks SONAME 'disks'");
+        raw_run(f, "INSTALL PLUGIN IF NOT EXISTS metadata_lock_info SONAME "
+                   "'metadata_lock_info'");
+    }
     for (int i = 0; i < SQL_COUNT; i++) {
         enum sql_statement statement = (enum sql_statement)i;
         bool absent = catalog_raw(db_dialect(f->db), statement).data == NULL;

@@ -6,6 +6,7 @@
 #include "app/ops/operate/op_seek.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/status/status_json.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_rate.h"
 #include "base/system.h"
 #include "model/typed/job_store.h"
@@ -114,6 +115,10 @@ static enum status run_status(struct op_call *call, struct diag *diag)
     call->missing = status == STATUS_USAGE;
     if (status != STATUS_OK)
         return status;
+    if (status_lock_failure(&report, diag) != STATUS_OK) {
+        status_report_free(&report);
+        return diag->status;
+    }
     call->adopted = report.arena;
     *(struct status_report *)op_data(call, sizeof(report)) = report;
     return STATUS_OK;

@@ -343,6 +343,11 @@ enum status postgres_error_connect(struct db_session *session,
         message, STATUS_UNAVAILABLE, "the database cannot be reached", diag);
 
     db_url_conceal(session->url, PG_PASSWORD_DELIMITERS, diag);
+    /* The server never translates this internal message, and may give it no
+     * SQLSTATE of its own. */
+    if (strstr(message, "could not write init file") != NULL)
+        (void)diag_append(diag, "; the server's disk is full or failing: free "
+                                "some space and try again");
     if (strstr(message, "session is read-only") != NULL)
         (void)diag_wrap(diag,
                         "the server is a replica, or set to read-only, and "

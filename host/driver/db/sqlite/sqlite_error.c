@@ -150,6 +150,11 @@ enum status sqlite_error(struct db_session *session, int code,
     if (session->read_only && code == SQLITE_READONLY)
         return diag_set(diag, STATUS_PERMANENT,
                         "%s was opened for reading only", session->path);
+    /* SQLite reports a full disk as an I/O error for its shared memory. */
+    if ((code & 0xff) == SQLITE_IOERR &&
+        (sqlite3_system_errno(session->handle) == ENOSPC ||
+         sqlite3_system_errno(session->handle) == EDQUOT))
+        code = SQLITE_FULL;
     /* The file is at fault, not the statement. */
     if (file_error(code) != NULL)
         return diag_set(diag, STATUS_UNAVAILABLE, "%s: %s (%s)", session->path,

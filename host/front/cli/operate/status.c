@@ -4,7 +4,7 @@
 #include "front/cli/operate/status_print.h"
 #include "front/cli/stop.h"
 
-#include "app/first_names.h"
+#include "app/status/status_lock.h"
 #include "app/status/status_plan.h"
 #include "app/status/status_rate.h"
 #include "base/backoff.h"
@@ -67,9 +67,11 @@ static enum status show_once(struct poll_state *poll_state, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     if (request.script != NULL && request.consumer == NULL)
-        status_plan_add(poll_state->app, &report);
+        status_plan_add(poll_state->app, &poll_state->request, &report);
     status = print_report(poll_state->cli, &report, request.consumer != NULL,
                           diag);
+    if (status == STATUS_OK)
+        status = status_lock_failure(&report, diag);
     status_report_free(&report);
     return status;
 }
@@ -161,6 +163,23 @@ static enum status watch(struct poll_state *poll_state, int64_t interval,
     return status;
 }
 
+/* The checks of the usual opening read several tables. */
+static enum status open_database(struct cli *cli, struct application *app,
+                                 struct diag *diag)
+{
+    enum status status = cli_open(cli, APPLICATION_READ_ONLY, app, diag);
+
+    if (status == STATUS_OK || !db_is_lock_timeout(diag))
+        return status;
+    status = cli_open(cli, 0, app, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = status_lock_connect(app, diag);
+    if (status != STATUS_OK)
+        application_close(app);
+    return status;
+}
+
 enum status cli_status(struct cli *cli, struct diag *diag)
 {
     struct diag script_diag = {.status = STATUS_OK};
@@ -169,7 +188,9 @@ enum status cli_status(struct cli *cli, struct diag *diag)
     struct poll_state poll_state = {
         .cli = cli,
         .app = &app,
-        .request = {.consumer = cli->nargs > 0 ? cli->args[0] : NULL},
+        .request = {.consumer = cli->nargs > 0 ? cli->args[0] : NULL,
+                    .lacks_names = true,
+                    .checks_disk = true},
         .stop = stop_on_signals(),
     };
     int64_t interval;
@@ -177,7 +198,7 @@ enum status cli_status(struct cli *cli, struct diag *diag)
     bool loaded;
 
     if (status == STATUS_OK)
-        status = cli_open(cli, APPLICATION_READ_ONLY, &app, diag);
+        status = open_database(cli, &app, diag);
     if (status != STATUS_OK)
         return status;
     /* a broken script is shown as a problem and does not prevent the report */
@@ -191,11 +212,8 @@ enum status cli_status(struct cli *cli, struct diag *diag)
     else
         poll_state.request.script_error = script_diag.message;
 
-    if (loaded)
-        status = first_names_read(&app, scripts.script, diag);
-    if (status == STATUS_OK)
-        status = cli_given(cli, "watch") ? watch(&poll_state, interval, diag)
-                                         : show_once(&poll_state, diag);
+    status = cli_given(cli, "watch") ? watch(&poll_state, interval, diag)
+                                     : show_once(&poll_state, diag);
     app.script = NULL;
     if (loaded)
         application_close(&scripts);

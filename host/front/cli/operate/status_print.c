@@ -45,6 +45,14 @@ static void print_notes(FILE *out, const struct status_report *report)
     buffer_free(&line);
 }
 
+static void print_figure(struct output_table *table, bool unread, int64_t value)
+{
+    if (unread)
+        output_cell_string(table, "?");
+    else
+        output_cell_int64(table, value);
+}
+
 static void print_topics(FILE *out, bool color,
                          const struct status_report *report)
 {
@@ -54,8 +62,8 @@ static void print_topics(FILE *out, bool color,
     output_table_begin(&table, headings, color);
     for (size_t i = 0; i < report->ntopics; i++) {
         output_cell_string(&table, report->topics[i].name);
-        output_cell_int64(&table, report->topics[i].mark);
-        output_cell_int64(&table, report->topics[i].end);
+        print_figure(&table, report->topics[i].unread, report->topics[i].mark);
+        print_figure(&table, report->topics[i].unread, report->topics[i].end);
     }
     output_table_end(&table, out);
 }
@@ -108,7 +116,8 @@ static void print_undelivered(struct output_table *table,
         buffer_append_char(&cell, ')');
     }
     if (consumer->nundelivered == 0)
-        buffer_append_char(&cell, '-');
+        buffer_append_char(
+            &cell, (report->unread & UNREAD_UNDELIVERED) != 0 ? '?' : '-');
     output_cell(table, buffer_text(&cell));
     buffer_free(&cell);
 }
@@ -182,7 +191,8 @@ static void print_consumers(FILE *out, bool color,
 
         output_cell_string(&table, consumer->name);
         print_state(&table, consumer);
-        output_cell_int64(&table, consumer->position);
+        print_figure(&table, (report->unread & UNREAD_PROGRESS) != 0,
+                     consumer->position);
         print_lag(&table, consumer);
         if (rated)
             print_rate(&table, consumer);
@@ -468,10 +478,15 @@ void status_print(const struct status_report *report, bool alone, bool color,
     print_notes(out, report);
     if (report->nproblems + report->nnotes > 0)
         fputc('\n', out);
-    print_topics(out, color, report);
+    if ((report->unread & UNREAD_TOPICS) == 0)
+        print_topics(out, color, report);
+    else
+        fputs("the topics are unknown\n", out);
     fputc('\n', out);
     if (report->nconsumers > 0)
         print_consumers(out, color, report);
+    else if ((report->unread & UNREAD_CONSUMERS) != 0)
+        fputs("the consumers are unknown\n", out);
     else
         fputs("no consumers\n", out);
     activity_print(out, color, report);
