@@ -59,7 +59,8 @@ return function(options)
       error(runner, 0)
     end
     error("busted is not installed; install the package lua-busted (Debian, Ubuntu), "
-      .. "or run: luarocks --lua-version 5.1 install busted", 0)
+      .. "or run: luarocks --lua-version 5.1 install busted; if this LuaJIT does not search its folder, "
+      .. "set LUA_PATH and LUA_CPATH", 0)
   end
 
   -- A .busted file may name an interpreter; this process is the one to use.

@@ -65,13 +65,12 @@ def serve(client: socket.socket, context: ssl.SSLContext, port: int, silence: fl
             socket.create_connection(("127.0.0.1", port)) as server:
         for end in (client, server):
             end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        first = client.recv(len(TLS_REQUEST), socket.MSG_WAITALL)
-        if first == TLS_REQUEST:
+        if client.recv(len(TLS_REQUEST), socket.MSG_PEEK | socket.MSG_WAITALL) == TLS_REQUEST:
+            client.recv(len(TLS_REQUEST))
             client.sendall(b"S")
             with context.wrap_socket(client, server_side=True) as sealed:
                 relay(sealed, server, silence)
-        else:  # a cancel request
-            server.sendall(first)
+        else:  # a cancel request, or a client without TLS
             relay(client, server, silence)
 
 

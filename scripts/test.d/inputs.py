@@ -40,6 +40,7 @@ def areas_of(job: Job, root: pathlib.Path) -> set[str] | None:
     if job.step in WHOLE_TREE:
         return None
     files = [path for pattern in job.files for path in root.glob(pattern)]
-    text = "\n".join([job.name, *(path.read_text(errors="replace") for path in files)])
+    name = f"{job.original} {job.name}".strip()
+    text = "\n".join([name, *(path.read_text(errors="replace") for path in files)])
     return {"", *(area_of(str(path.relative_to(root))) for path in files),
             *(area for area, sign in AREAS.items() if re.search(sign, text))}

@@ -60,6 +60,7 @@ class Job:
     tools: tuple[str, ...] = ()  # groups of scripts/setup, in place of the tier's own
     files: tuple[str, ...] = ()  # patterns of the test files that it runs; see inputs.py
     last: bool = False  # runs after all other jobs
+    original: str = ""  # the step whose tests it repeats in another build
 
     def run(self, log: Log) -> Outcome:
         if self.fixed_clock:
@@ -68,7 +69,7 @@ class Job:
 
     @property
     def needs_conda(self) -> bool:
-        return self.server_set in ("mysql", "newest")
+        return self.server_set in ("mysql", "newest") or self.preset == "libraries"
 
     @property
     def is_campaign(self) -> bool:

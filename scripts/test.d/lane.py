@@ -81,6 +81,7 @@ class Log:
         self.path = LOGS / (re.sub(r"[^\w.]+", "-", name) + ".log")
         self.path.write_bytes(b"")
         self.env: dict[str, str] = {}
+        self.proxies: dict[str, str] = {}  # URLs that replace those of the servers
         self.cpu = 0.0  # seconds of its commands, and of the processes that they waited for
 
     def fix_clock(self, preset: str) -> None:
@@ -101,7 +102,8 @@ class Log:
         except RuntimeError:
             self.lane.servers("start", "--no-sync")
             printed = self.lane.servers("env")
-        return dict(word.split("=", 1) for word in shlex.split(printed) if "=" in word)
+        urls = dict(word.split("=", 1) for word in shlex.split(printed) if "=" in word)
+        return urls | self.proxies
 
     def statements(self) -> pathlib.Path:
         """The file in which a coverage build lists the SQL statements of this job."""

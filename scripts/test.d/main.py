@@ -15,6 +15,7 @@ import time
 from functools import partial
 
 import commit
+import libraries
 import order
 import plan
 import reach
@@ -28,7 +29,7 @@ from schedule import Result, Schedule, line
 MEMORY_FOLDER = "/dev/shm"
 MEMORY_PER_LANE = 1 << 30  # bytes
 JOBS_LEFT = 75  # exit status
-PRESETS = ("release", "asan", "coverage", "valgrind", "fuzz")
+PRESETS = ("release", "asan", "coverage", "valgrind", "fuzz", libraries.PRESET)
 
 
 def part_of(text: str) -> tuple[int, int]:
@@ -130,7 +131,8 @@ def builds_for(jobs: list[Job], named: set[str]) -> list[Job]:
         if f"build-{preset}" in named:
             targets.add("all")
         if targets:
-            builds.append(Job(f"build-{preset}", "", partial(plan.build, preset, sorted(targets))))
+            build = libraries.build if preset == libraries.PRESET else plan.build
+            builds.append(Job(f"build-{preset}", "", partial(build, preset, sorted(targets))))
     return builds
 
 
@@ -156,7 +158,7 @@ def with_tests(schedule: Schedule, jobs: list[Job], split: bool) -> list[Job]:
     for job in filter(specs.selection_of, jobs):
         steps[job.step].append(job)
     found = dict(zip(steps, schedule.ask(specs.list_step, steps.values())))
-    jobs = [job for job in jobs if job.step not in found or job.subject in found[job.step]]
+    jobs = [job for job in jobs if not specs.selection_of(job) or job.subject in found[job.step]]
     if not (split and jobs):
         return jobs
     on_sqlite, = schedule.ask(specs.list_sqlite, [jobs])
@@ -198,7 +200,7 @@ def summarize(results: list[Result]) -> Outcome:
             print(f"failed: {result.job.name}")
     if WITHOUT_CONDA:
         print("not run, because micromamba is missing: specs tagged #conda, the Lua type check,"
-              " actionlint, MySQL, the newest PostgreSQL and compilers")
+              " actionlint, MySQL, and the newest PostgreSQL, libraries and compilers")
     return sum((result.outcome for result in results), Outcome())
 
 

@@ -8,6 +8,7 @@ from functools import partial
 
 import commit
 import jdbc_jobs
+import libraries
 import specs
 import steps
 from job import WITHOUT_CONDA, Job, Tier, tags_of
@@ -224,7 +225,7 @@ def conda_server_jobs() -> Iterator[Job]:
                  files=c_tests)
 
 
-def jobs() -> Iterator[Job]:
+def system_jobs() -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
     yield always("check", "", partial(check, "--quick"), alone=True, tools=("lint",))
     yield Job("check-paths", "", partial(check, "--only tidy"), alone=True)
@@ -295,3 +296,9 @@ def jobs() -> Iterator[Job]:
     yield wide("writers", "", steps.writers)
     yield quick("install", "", steps.install)
     yield quick("scripts", "", own_tests)
+
+
+def jobs() -> list[Job]:
+    """The jobs for the system's libraries, and then those for the second set."""
+    first = list(system_jobs())
+    return [*first, *libraries.jobs(first)]

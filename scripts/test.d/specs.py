@@ -85,7 +85,7 @@ def files() -> list[str]:
 
 
 def selection_of(job: Job) -> Selection | None:
-    kind, _, suffix = job.step.partition("-")
+    kind, _, suffix = (job.original or job.step).partition("-")
     return select(kind, suffix, job.subject) if kind in KINDS else None
 
 

@@ -1,6 +1,7 @@
 """The steps of scripts/test that use the program from outside: examples, demo,
 tutorial, pooler, TLS and installation. Each takes the Log of its job."""
 
+import contextlib
 import os
 import pathlib
 import re
@@ -79,9 +80,9 @@ def orders_dialects(log, dialects=SERVER_DIALECTS, preset="release"):
 
 
 class Pooler:
-    """pgbouncer in transaction mode before the PostgreSQL of the tests."""
+    """pgbouncer before the PostgreSQL of the tests."""
 
-    def __init__(self, folder, server_url):
+    def __init__(self, folder, server_url, mode="transaction"):
         server = urllib.parse.urlsplit(server_url)
         port = int(subprocess.check_output(["python3", ROOT / "scripts/lib/ports.py"]))
         self.url = f"postgresql://moontide@127.0.0.1:{port}/postgres"
@@ -93,7 +94,7 @@ listen_addr = 127.0.0.1
 listen_port = {port}
 unix_socket_dir =
 auth_type = any
-pool_mode = transaction
+pool_mode = {mode}
 logfile = {self.folder}/log
 pidfile = {self.folder}/pid
 """)
@@ -119,27 +120,31 @@ pidfile = {self.folder}/pid
         self.process.wait()
 
 
-def pooler(log):
-    """The bank, and specs, behind pgbouncer in transaction mode."""
-    bank, moontide = ROOT / "examples/bank", ROOT / "build/release/moontide"
+def pooler(log, preset="release", front=contextlib.nullcontext, mode="transaction"):
+    """The bank behind pgbouncer, and in transaction mode also specs. `front`
+    can put a proxy in front of its URL."""
+    bank, moontide = ROOT / "examples/bank", ROOT / "build" / preset / "moontide"
     config = ["--config", bank / "moontide.conf.lua"]
     with tempfile.TemporaryDirectory(prefix="moontide-pooler-") as folder, \
             tempfile.NamedTemporaryFile(suffix=".ndjson") as events, \
-            Pooler(folder, log.servers()["POSTGRES_URL"]) as pool:
+            Pooler(folder, log.servers()["POSTGRES_URL"], mode) as pool, \
+            front(pool.url) as pooled:
         subprocess.run(["luajit", bank / "generate.lua", str(BANK_EVENTS)],
                        stdout=events, check=True)
         outcome, url = fresh_database(log, "postgres",
                                       f"pooled_{os.getpid()}_{time.time_ns()}")
-        on = ["--database", pool.url.rsplit("/", 1)[0] + "/" + url.rsplit("/", 1)[1]]
+        on = ["--database", pooled.rsplit("/", 1)[0] + "/" + url.rsplit("/", 1)[1]]
         for words in (["append", "--quiet", *config, *on, events.name],
                       ["run", "--until-idle", "--quiet", *config, *on]):
             outcome += log.succeeds(moontide, *words,
-                                    env={"MOONTIDE_PREPARE": "false"})
+                                    env={"MOONTIDE_PREPARE": str(mode == "session").lower()})
         outcome += log.succeeds("python3", bank / "verify.py", events.name, *on,
                                 "--moontide", moontide, *config)
+        if mode == "session":
+            return outcome
         return outcome + count_tap(*log.run(
             [moontide, "test", "-o", "TAP", *POOLED_SPECS],
-            env={**log.servers(), "POOLED_URL": pool.url, "MOONTIDE": str(moontide),
+            env={**log.servers(), "POOLED_URL": pooled, "MOONTIDE": str(moontide),
                  "MOONTIDE_DIALECTS": "pooled"}))
 
 

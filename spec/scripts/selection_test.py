@@ -53,6 +53,13 @@ class Tiers(unittest.TestCase):
         self.assertEqual(set(JOBS), set(selected("--exhaustive")))
         self.assertFalse([name for name in full if re.match("mutants |platforms", name)])
 
+    def test_only_the_release_check_repeats_the_quick_tier_with_other_libraries(self):
+        repeated = {job.files for job in JOBS.values() if job.step == "libraries-quick"}
+        self.assertLessEqual({JOBS[name].files for name in selected("")}, repeated)
+        others = {name for name, job in JOBS.items() if job.preset == "libraries"}
+        self.assertLess(others, set(selected("--full")))
+        self.assertFalse(others & {*selected(""), *selected("--wide"), *selected(SAGAS)})
+
     def test_the_parts_are_disjoint_and_even_shares_of_the_release_check(self):
         parts = [selected(f"--full --part {part}/6") for part in range(1, 7)]
         self.assertEqual(sorted(selected("--full")), sorted(sum(parts, [])))

@@ -3,6 +3,7 @@
 #include "db_support.h"
 #include "driver/db/db_lend.h"
 #include "driver/db/db_queue_query.h"
+#include "driver/db/mysql/mysql_client.h"
 
 #define ABOVE "SELECT a FROM t WHERE a > ?1"
 
@@ -21,6 +22,13 @@ static enum status sum_later(struct fixture *f, const char *text, int64_t above,
 
     return db_queue_query(f->db, DB_BIND(&sql, db_integer(above)), add, sum,
                           tag, &f->diag);
+}
+
+/* Oracle's library reads each answer before it sends the next command. */
+static bool pipelines(const struct fixture *f)
+{
+    return is_mariadb(f) ? mysql_client_pipelines()
+                         : (db_abilities(f->db) & DB_CAN_MANY_HOSTS) != 0;
 }
 
 static void fill(struct fixture *f)
@@ -50,7 +58,7 @@ static void queries_run_in_order_in_one_round_trip(void **state)
         assert_int_equal(before, 5);
         assert_int_equal(none, 0);
         assert_int_equal(after, 13);
-        if (prepared && (db_abilities(f->db) & DB_CAN_MANY_HOSTS) != 0)
+        if (prepared && pipelines(f))
             assert_int_equal(db_round_trips(f->db) - trips, 1);
         db_rollback(f->db);
     }
@@ -152,7 +160,7 @@ static void the_end_of_a_read_is_not_awaited(void **state)
     trips = db_round_trips(f->db);
     db_rollback(f->db);
     assert_int_equal(number(f, "SELECT count(*) FROM t"), 3);
-    if ((db_abilities(f->db) & DB_CAN_MANY_HOSTS) != 0)
+    if (pipelines(f))
         assert_int_equal(db_round_trips(f->db) - trips, f->no_prepare ? 2 : 1);
     for (int i = 4; i < 6; i++) {
         ok(f, db_begin_read(f->db, &f->diag));

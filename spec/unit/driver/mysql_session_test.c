@@ -193,7 +193,7 @@ static void deadlock_in_a_queue(struct fixture *f, int before, int behind)
     if (behind > 0)
         queue_one(f, "UPDATE t SET b = ?1 WHERE a = 1", 3, 1, 2);
     assert_int_equal(db_commit(f->db, &tag, &f->diag), STATUS_CONFLICT);
-    assert_says(f, "Deadlock found");
+    assert_says(f, "(1213)"); /* MariaDB ignores lc_messages for this text */
     assert_int_equal(tag, 1);
     end_of_other(&other, thread);
     begin(f);
