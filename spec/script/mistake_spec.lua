@@ -165,6 +165,37 @@ describe("an emitted event", function()
   end
 end)
 
+describe("an upsert", function()
+  local function days(type, key, value)
+    local app = app_of(([[return moontide.sql_projection "days" { tables = "days.sql", on = { Sold = function(e, ctx)
+      ctx:upsert("days", { day = %s }, { last = %s })
+    end } }]]):format(key, value))
+    app:write("days.sql", ("CREATE TABLE IF NOT EXISTS days (day %s PRIMARY KEY, last %s);"):format(type, type))
+    return app
+  end
+  local TIME, DATE = "e.occurred_at", "e.occurred_at:sub(1, 10)"
+
+  local function log_of(app)
+    app:append { { type = "Sold" }, { type = "Sold" } }
+    return app:expect(0, "run", "--until-idle").err
+  end
+
+  it("is reported once if it cuts the time of a DATE on SQLite", function()
+    assert.equal(1, count(log_of(days("DATE", TIME, DATE)), "a.lua:2: ctx:upsert cuts[^\n]* days.day,[^\n]*sub%(1, 10"))
+  end)
+
+  it("is reported in a spec, and for a column that is no key", function()
+    assert.matches("^2: ctx:upsert cuts[^\n]* days.last,[^\n]*$",
+      tested(days("DATE", DATE, TIME), 'host:append("a", "A", { moontide.event "Sold" }); host:run()'))
+  end)
+
+  for type, value in pairs { DATE = DATE, TIMESTAMP = TIME, TEXT = TIME } do
+    it("is not reported if a column of type " .. type .. " keeps its value", function()
+      assert.equal(0, count(log_of(days(type, value, value)), "ctx:upsert"))
+    end)
+  end
+end)
+
 describe("the condition of a step", function()
   for result, warnings in pairs { ["0"] = 1, ["0LL"] = 1, ["true"] = 0, ['"gift"'] = 0 } do
     it("runs the step, and is reported only if it is a number: " .. result, function()

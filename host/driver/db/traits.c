@@ -127,6 +127,11 @@ const struct traits_column *traits_column(const struct traits *traits,
     return &unknown;
 }
 
+bool traits_keeps_times(const struct db *db)
+{
+    return db->driver->traits->keeps_times;
+}
+
 void traits_expire(struct db *db)
 {
     for (struct traits_entry *at = db->traits; at != NULL; at = at->next)

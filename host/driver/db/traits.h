@@ -70,6 +70,8 @@ enum status traits_of(struct db *db, const char *table,
 /** Never NULL: an unknown column is TRAITS_OTHER. */
 const struct traits_column *traits_column(const struct traits *traits,
                                           const char *name);
+/** `keeps_times` of every table, without a query. */
+bool traits_keeps_times(const struct db *db);
 /** Call when a table may have been altered. Also clears the driver's cache. */
 void traits_expire(struct db *db);
 void traits_free(struct db *db);

@@ -96,6 +96,11 @@ void handler_sql_trim(struct handler_sql *sql)
     handler_sql_batch_begin(sql, sql->batch.may_write);
 }
 
+struct db *handler_sql_db(const struct handler_sql *sql)
+{
+    return sql->db;
+}
+
 void handler_sql_print_name(const struct handler_sql *sql, const char *name,
                             struct buffer *out)
 {

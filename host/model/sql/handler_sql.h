@@ -22,6 +22,9 @@ struct handler_value {
     struct db_value value;
 };
 
+/** Only for the catalog. A statement would overtake the queued ones. */
+struct db *handler_sql_db(const struct handler_sql *sql);
+
 /** Appends a table or column name in the database's syntax. */
 void handler_sql_print_name(const struct handler_sql *sql, const char *name,
                             struct buffer *out);

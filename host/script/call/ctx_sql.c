@@ -4,6 +4,7 @@
 #include "model/effect/effects.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_wait.h"
+#include "script/call/mistake.h"
 #include "script/call/queued.h"
 #include "script/value/json_tags.h"
 #include "script/value/native.h"
@@ -367,6 +368,8 @@ int ctx_sql_upsert(lua_State *L)
                               "moontide.add",
                               keys[i].column);
     queued_add(code, L, size_of(keys, nkeys) + size_of(values, nvalues));
+    mistake_check_upsert(code, L, table, keys, nkeys);
+    mistake_check_upsert(code, L, table, values, nvalues);
     queue_begin(code, L);
     return queue_end(code, L,
                      handler_sql_upsert(sql, table, keys, nkeys, values,

@@ -1,6 +1,7 @@
 #include "script/call/mistake.h"
 
 #include "model/saga/saga_steps.h"
+#include "model/sql/upsert_value.h"
 #include "script/call/result_use.h"
 #include "script/value/int64.h"
 #include "script/value/native.h"
@@ -60,6 +61,16 @@ void mistake_report(struct handler_code *code, const char *format, ...)
                       "%s", line);
     }
     buffer_free(&text);
+}
+
+static void find_line(const struct handler_code *code, lua_State *L,
+                      char where[LIMITS_TEXT_SIZE])
+{
+    limits_where(L, where);
+    if (where[0] == '\0') /* a tail call has no frame */
+        (void)snprintf(where, LIMITS_TEXT_SIZE, "%s:%d",
+                       code->call->declaration->file,
+                       code->call->declaration->line);
 }
 
 /* --- rejections ----------------------------------------------------------- */
@@ -157,11 +168,7 @@ void mistake_check_emit(struct handler_code *code, lua_State *L,
         return;
     map_set(&code->unreceived, type, REPORTED);
     d = &code->set->items[index];
-    limits_where(L, where);
-    if (where[0] == '\0') /* a tail call has no frame */
-        (void)snprintf(where, sizeof(where), "%s:%d",
-                       code->call->declaration->file,
-                       code->call->declaration->line);
+    find_line(code, L, where);
     mistake_report(code,
                    "%s: no handler receives " TEXT_FORMAT ", because ctx:emit "
                    "appends to " TOPIC_EVENT_CAPTURE
@@ -188,4 +195,31 @@ void mistake_check_when(const struct handler_job *job, lua_State *L,
         "%s: `when` of the step \"" TEXT_FORMAT "\" returned a number, and "
         "even 0 is true in Lua; return a comparison, such as n > 0 or n ~= nil",
         where, TEXT_ARGS(job->call->declaration->steps[job->saga->step].name));
+}
+
+/* --- upserts -------------------------------------------------------------- */
+
+void mistake_check_upsert(struct handler_code *code, lua_State *L,
+                          const char *table,
+                          const struct handler_value *columns, size_t count)
+{
+    struct db *db = handler_sql_db(code->call->sql);
+    const struct traits *traits;
+    char where[LIMITS_TEXT_SIZE];
+
+    for (size_t i = 0; traits_keeps_times(db) && i < count; i++) {
+        /* The upsert itself reports a failure. */
+        if (!upsert_value_has_time(&columns[i].value) ||
+            traits_of(db, table, &traits, NULL) != STATUS_OK ||
+            traits_column(traits, columns[i].column)->kind != TRAITS_DATE)
+            continue;
+        find_line(code, L, where);
+        mistake_report(
+            code,
+            "%s: ctx:upsert cuts the time of a value for the DATE "
+            "column %s.%s, but your own statements keep it and miss "
+            "that row; pass the date to both, as in "
+            "event.occurred_at:sub(1, 10), or use a TIMESTAMP column",
+            where, table, columns[i].column);
+    }
 }

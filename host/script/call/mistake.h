@@ -5,6 +5,7 @@
 #ifndef HOST_SCRIPT_CALL_MISTAKE_H
 #define HOST_SCRIPT_CALL_MISTAKE_H
 
+#include "model/sql/handler_sql.h"
 #include "script/call/handler_run.h"
 
 /** Call once for each Lua state, from protected code. */
@@ -25,6 +26,12 @@ void mistake_check_command(const struct handler_job *job);
 /** Call from ctx:emit. Warns if all handlers of the type read other topics. */
 void mistake_check_emit(struct handler_code *code, lua_State *L,
                         struct text type);
+
+/** Call from ctx:upsert. Warns if it cuts a time that the handler's own
+ * statements would keep. */
+void mistake_check_upsert(struct handler_code *code, lua_State *L,
+                          const char *table,
+                          const struct handler_value *columns, size_t count);
 
 /** Warns if the `when` at stack index `function` has returned a number, which
  * is at the next index. */
