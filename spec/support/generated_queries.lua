@@ -81,6 +81,7 @@ local QUERIES = {
   { "SELECT id, yen * 1234567890123.45 * 7 / :x AS v FROM <table> WHERE :x <> 0 ORDER BY id", "double" },
   { "SELECT id, reference AS v FROM <table> t, (SELECT max(n) / 2 AS mean FROM <table>) m "
     .. "WHERE n >= mean ORDER BY reference, id", "whole" },
+  { "SELECT id, yen / 2 + yen / 2 AS v FROM <table> ORDER BY id", "whole" },
   { "SELECT id, 'JPY ' || yen AS v FROM <table> WHERE yen / 2 > :x ORDER BY id", "text" },
   { "SELECT id, <text> AS v FROM ledger WHERE <bare> ORDER BY v, id" },
   { "SELECT max(id) AS id, max(<text>) AS v FROM ledger GROUP BY n HAVING min(net) <compare> :x ORDER BY 2, 1" },
@@ -96,7 +97,6 @@ local ONLY_SQLITE = {
   { "SELECT id, 'EUR ' || CAST(net AS DECIMAL(12, 2)) AS v FROM sales WHERE net >= :x ORDER BY id", "text" },
   { "SELECT id, yen / 2 + 1 AS v FROM <table> WHERE :x < 999 ORDER BY id", "whole" },
   { "SELECT id, CASE WHEN n > 2 THEN yen / 2 ELSE yen / 3 + yen END AS v FROM <table> ORDER BY id", "whole" },
-  { "SELECT id, yen / 2 + yen / 2 AS v FROM orders ORDER BY id", "whole" },
   { "SELECT 'all' AS id, coalesce(sum(yen) / count(*), 0) AS v FROM <table> WHERE :x < 999", "integer" },
   { "SELECT id, rate AS v FROM sales WHERE rate IN (1.000444, 1.004274) AND n % 2 = 1 AND rate / 2 > 0 ORDER BY id",
     "rate" },
