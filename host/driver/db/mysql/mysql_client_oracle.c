@@ -33,8 +33,8 @@ static void *run_timer(void *arg)
 
     pthread_mutex_lock(&timer->lock);
     while (!timer->has_ended && error != ETIMEDOUT)
-        error = pthread_cond_timedwait(&timer->ended, &timer->lock,
-                                       &timer->until);
+        error = pthread_cond_clockwait(&timer->ended, &timer->lock,
+                                       CLOCK_MONOTONIC, &timer->until);
     if (!timer->has_ended && timer->handle->net.vio != NULL)
         (void)shutdown(timer->handle->net.fd, SHUT_RDWR);
     pthread_mutex_unlock(&timer->lock);
@@ -50,15 +50,11 @@ static bool log_in_in_time(MYSQL *handle, const struct mysql_login *login)
     struct timer timer = {
         .handle = handle,
         .until = {until / CLOCK_SECOND, until % CLOCK_SECOND * 1000}};
-    pthread_condattr_t monotonic;
     sigset_t all, before;
     bool runs, connected;
 
     pthread_mutex_init(&timer.lock, NULL);
-    pthread_condattr_init(&monotonic);
-    pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
-    pthread_cond_init(&timer.ended, &monotonic);
-    pthread_condattr_destroy(&monotonic);
+    pthread_cond_init(&timer.ended, NULL);
     sigfillset(&all);
     pthread_sigmask(SIG_SETMASK, &all, &before);
     runs = pthread_create(&timer.thread, NULL, run_timer, &timer) == 0;

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <mysqld_error.h>
 
@@ -50,6 +51,7 @@ enum status mysql_pipe_check_rows(struct mysql_run *run,
         return STATUS_OK;
     item = &run->queue[sent->item];
     if (item->bulk) {
+        assert(sent->statement != NULL);
         run->session->recount = sent->statement->hash;
         return row_changed(item->table, sent->row, run->diag);
     }
@@ -81,10 +83,12 @@ static enum status explain_upsert(const struct db_queued *item, unsigned code,
 static void take_result(struct mysql_run *run, const struct mysql_sent *sent)
 {
     struct db_session *session = run->session;
-    MYSQL_STMT *stmt = sent->statement->handle;
     enum status status = STATUS_OK;
+    MYSQL_STMT *stmt;
     int failed;
 
+    assert(sent->statement != NULL);
+    stmt = sent->statement->handle;
     failed = mysql_client.receive(stmt);
     if (run->status != STATUS_OK) {
         /* The server has run it despite the earlier failure. */
