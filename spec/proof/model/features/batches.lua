@@ -15,7 +15,9 @@ local USES = {
     return { id = copy.id, position = copy.position or "none", sequence = copy.sequence or "none" }
   end,
 }
+local runs = {}
 local function work(event, ctx)
+  runs[event.payload.n] = (runs[event.payload.n] or 0) + 1
   local notes, seen, kept = { event.payload.n }, {}, {}
   for _, op in ipairs(json.decode(event.payload.ops)) do
     local id, note = event.payload.ids[op.on], true
@@ -41,7 +43,8 @@ local function work(event, ctx)
     notes[#notes + 1] = note
   end
   for _, use in ipairs(kept) do seen[#seen + 1] = use[1](use[2]) end
-  ctx:emit("Done", { notes = notes, seen = seen }, { key = event.key })
+  if event.payload.quiet then return end
+  ctx:emit("Done", { notes = notes, seen = seen, runs = runs[event.payload.n] }, { key = event.key })
   if event.payload.next then ctx:emit("Job", json.decode(event.payload.next), { key = event.key }) end
 end
 local function added(state) return moontide.event("Added", { n = state.n }) end
@@ -55,7 +58,8 @@ return {
         return { moontide.event("Added", {}, { aggregate_id = args.to }), added(state) }
       end } },
   moontide.event_type "Job" { store = "typed",
-    fields = { n = t.integer(), ids = t.list(t.text()), ops = long, next = long } },
+    fields = { n = t.integer(), ids = t.list(t.text()), ops = long, next = long,
+      quiet = t.boolean() } },
   moontide.listener "jobs" { delivery = "deferred", retry = once, concurrency = 4, on = { Job = work } },
   moontide.listener "events" { start = "beginning", retry = once, on_error = "skip", on = { Event = work } },
   moontide.saga "sagas" { start = "beginning", retry = once, on_error = "skip", starts = { "Step" },
@@ -64,7 +68,12 @@ return {
 
 local KEYS, STREAMS = 5, 3
 local COMMON = { "add", "add", "add", "pass", "refuse", "upsert", "upsert" }
-local RARE = { "close", "close", "count", "breaks", "fails", "call" }
+
+--- The mix of one action. Quiet handlers emit nothing, so the writes of their jobs travel with the commit.
+---@alias Mix { rarity: number, rare: string[], quiet: boolean? }
+local CALM, WILD = { "close", "close", "count" }, { "close", "count", "breaks", "fails", "call" }
+local MIXES = { { rarity = 0.02, rare = WILD }, { rarity = 0.3, rare = WILD }, { rarity = 0.3, rare = CALM },
+  { rarity = 0.15, rare = { "close" } } }
 
 local host = kit.start()
 host:query "CREATE TABLE sums (slot INTEGER PRIMARY KEY, total INTEGER, latest INTEGER NOT NULL)"
@@ -74,6 +83,7 @@ host:mock_http("https://service.test", function(request) return { json = -reques
 ---@alias Stream { n: integer, closed: boolean? }
 ---@alias Part { ids: string[], streams: Stream[], first_slot: integer, sums: table, outcomes: table }
 local parts, current, notes, uses, count = {}, {}, {}, 0, 0 -- `current` has the index of each key's part
+local repeats_until = 0 -- a failure or a call can make the other handlers of its action run again
 
 --- Gives a key new streams, because the old ones get closed.
 ---@param key integer
@@ -125,13 +135,14 @@ end
 
 ---@param part Part
 ---@param kind string
----@param rarity number
+---@param mix Mix
 ---@return table
-local function draw(part, kind, rarity)
-  local on, name = math.random(STREAMS), kit.pick(kit.maybe(RARE, rarity) or COMMON)
+local function draw(part, kind, mix)
+  local on, name = math.random(STREAMS), kit.pick(kit.maybe(mix.rare, mix.rarity) or COMMON)
   local op = { name = name == "call" and kind == "Step" and "add" or name, on = on, to = on % STREAMS + 1,
-    slot = part.first_slot + on, use = kit.maybe(kit.pick { "position", "sequence", "whole", "cjson" }, rarity) }
-  op.later = op.use and kit.maybe(true)
+    slot = part.first_slot + on }
+  op.use = mix.rare[2] and kit.maybe(kit.pick { "position", "sequence", "whole", "cjson" }, 2 * mix.rarity)
+  op.later = op.use and kit.maybe(true, 0.3)
   op.id = kit.maybe(moontide.uuid(("%d %s %d"):format(op.slot, op.name, math.random(2))), 0.2)
   return op
 end
@@ -139,22 +150,24 @@ end
 --- Draws a message for a key, and applies it to the model. Returns its payload, and whether it succeeds.
 ---@param key integer
 ---@param kind string
----@param rarity number
+---@param mix Mix
 ---@return table, boolean
-local function message(key, kind, rarity)
+local function message(key, kind, mix)
   local part, ops = moontide.json.decode(moontide.json.encode(parts[current[key]])), {}
   count = count + 1
   local own, used, fails = { count }, 0, false
   for i = 1, math.random(4) do
-    ops[i] = draw(part, kind, rarity)
+    ops[i] = draw(part, kind, mix)
     local note, has_events = perform(part, ops[i], count)
     own[i + 1], used, fails = note, used + (has_events and ops[i].use and 1 or 0), fails or note == nil
+    if fails or ops[i].name == "call" then repeats_until = math.huge end
   end
-  if not fails then
-    parts[current[key]], uses = part, uses + used
+  if not fails then parts[current[key]] = part end
+  if not fails and not mix.quiet then
+    uses = uses + used
     kit.add(notes, "k" .. key, own)
   end
-  return { n = count, ids = part.ids, ops = moontide.json.encode(ops) }, not fails
+  return { n = count, ids = part.ids, ops = moontide.json.encode(ops), quiet = mix.quiet == true }, not fails
 end
 
 local function check()
@@ -178,38 +191,45 @@ local function check()
   for _, row in ipairs(host:query "SELECT * FROM sums") do rows[tostring(row.slot)] = { row.total, row.latest } end
   kit.same("the rows", sums, rows)
   for _, done in ipairs(host:emitted "Done") do
+    if done.payload.notes[1] > repeats_until then kit.same("the runs of a handler", 1, done.payload.runs) end
     for _, event in ipairs(done.payload.seen) do
       kit.has("a returned event", event, stored[event.id])
       seen = seen + 1
     end
   end
   kit.same("the number of used events", uses, seen)
+  repeats_until = count
 end
 
 local actions = {}
 
 for _, kind in ipairs { "Event", "Step" } do
   actions[kind] = function()
-    local rarity = kit.pick { 0.02, 0.1, 0.3 }
+    local mix = kit.pick(MIXES)
     for _ = 1, 16 do
       local key = math.random(KEYS)
-      kit.append("k" .. key, kind, (message(key, kind, rarity)))
+      kit.append("k" .. key, kind, (message(key, kind, mix)))
     end
   end
 end
 
 --- Jobs have no order, so a key's second job is emitted by its first.
 function actions.Job()
-  local rarity = kit.pick { 0.02, 0.1, 0.3 }
+  local mix = kit.pick(MIXES)
   for key = 1, KEYS do
-    local payload, succeeds = message(key, "Job", rarity)
-    payload.next = succeeds and kit.maybe(true) and moontide.json.encode((message(key, "Job", rarity))) or nil
+    local payload, succeeds = message(key, "Job", mix)
+    payload.next = succeeds and kit.maybe(true) and moontide.json.encode((message(key, "Job", mix))) or nil
     host:emit("Job", payload, { key = "k" .. key })
   end
 end
 
+function actions.quiet_jobs()
+  local mix = { rarity = 0.15, rare = { "breaks" }, quiet = true }
+  for key = 1, KEYS do host:emit("Job", (message(key, "Job", mix)), { key = "k" .. key }) end
+end
+
 for key = 1, KEYS do renew(key) end
-kit.perform(actions, 3, function()
+kit.perform(actions, 4, function()
   check()
   renew(math.random(KEYS))
 end)
