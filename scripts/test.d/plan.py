@@ -25,6 +25,7 @@ MYSQL_OVERRIDES = {
     "spec/engine/interrupted_attempt_spec.lua": "a stall undoes",
     "spec/app/rebuild/rebuild_keys_spec.lua": "every state of a single key",
     "spec/app/rebuild/rebuild_table_spec.lua": "unique long field",
+    "spec/app/status/locked_spec.lua": "and its holder",
     "spec/feature/erasure/indexes_spec.lua": "the printed statements",
     "spec/feature/jobs/delivery_spec.lua": "runs when its handler returns",
     "spec/feature/jobs/lock_spec.lua": "MySQL always waits",
