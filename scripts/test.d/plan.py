@@ -19,7 +19,8 @@ DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes", "decisions", "forget")
 CI_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite")
-MYSQL_SPECS = ("spec/driver/db/mysql_spec.lua", "spec/driver/db/guard_spec.lua")
+MYSQL_SPECS = ("spec/driver/db/mysql_spec.lua", "spec/driver/db/guard_spec.lua",
+               "spec/driver/db/mysql_login_spec.lua")
 # The specs, by file, that run the other statements and rules that differ on MySQL 8.
 MYSQL_OVERRIDES = {
     "spec/engine/interrupted_attempt_spec.lua": "a stall undoes",
