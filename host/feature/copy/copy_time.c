@@ -123,7 +123,7 @@ static void print_clock(bool is_negative, int64_t us, const char *zone,
 bool copy_time_spell(const struct copy_limit *limit, struct text text,
                      char out[COPY_TIME_SIZE])
 {
-    int date[3];
+    int date[3] = {0};
     const bool has_date = takes_date(&text, date);
     const bool has_clock = !has_date || takes(&text, "t") || takes(&text, " ");
     const bool is_negative = !has_date && takes(&text, "-");

@@ -171,23 +171,22 @@ static void parse_items(struct query_walk *w)
 
 /* --- GROUP BY and ORDER BY ------------------------------------------------ */
 
-/* The column of the result that a key of one token names, or NULL. */
-static struct query_value *named_column(struct query_walk *w,
-                                        const struct query_scope *arm)
+/* The number of the result's column that a key of one token names, or 0. */
+static size_t named_column(struct query_walk *w, const struct query_scope *arm)
 {
     const struct query_text *text = &w->editor.text;
     const size_t number = strtoul(text->tokens[w->at].text.data, NULL, 10);
 
     if (w->at + 1 != text->count && !query_walk_sees(w, 1, KEY_ENDS))
-        return NULL;
+        return 0;
     if (number > 0 && number <= arm->result.count)
-        return &arm->result.items[number - 1];
+        return number;
     for (size_t i = 0; arm->items != NULL && i < arm->result.count; i++)
         if (arm->items[i].is_named && query_text_is_name(text, w->at) &&
             strcasecmp(query_text_name(text, w->at),
                        arm->result.items[i].name) == 0)
-            return &arm->result.items[i];
-    return NULL;
+            return i + 1;
+    return 0;
 }
 
 static void skip_key(struct query_walk *w)
@@ -199,11 +198,13 @@ static void skip_key(struct query_walk *w)
 
 static bool takes_order_key(struct query_walk *w, void *unused)
 {
-    struct query_value *column = named_column(w, w->scope);
+    const size_t number = named_column(w, w->scope);
+    struct query_value *column;
 
     (void)unused;
-    if (column == NULL)
+    if (number == 0)
         return false;
+    column = &w->scope->result.items[number - 1];
     if (column->form == QUERY_TEXT)
         query_value_collate(&w->editor, column);
     w->at++;
@@ -238,7 +239,7 @@ static bool takes_compound_key(struct query_walk *w, void *arg)
 {
     const struct compound *c = arg;
     const size_t from = w->at;
-    const bool is_named = named_column(w, c->arms) != NULL;
+    const bool is_named = named_column(w, c->arms) > 0;
     struct query_value key = {.kind = QUERY_PLAIN};
 
     skip_key(w);
