@@ -7,7 +7,7 @@
 #include <lauxlib.h>
 #include <string.h>
 
-#define HERE_CPATH  "./?.so;"
+#define HERE_CPATH "./?.so;"
 
 /* The indexes in package.loaders of the loader of C libraries, and of the one
  * that finds a submodule in its parent's library. */
@@ -86,7 +86,8 @@ static void push_library(lua_State *L, const char *name)
     }
     lua_pop(L, 1);
     lua_getfield(L, -1, "loaders");
-    lua_rawgeti(L, -1, strchr(name, '.') != NULL ? LOADER_OF_PART : LOADER_OF_C);
+    lua_rawgeti(L, -1,
+                strchr(name, '.') != NULL ? LOADER_OF_PART : LOADER_OF_C);
     lua_pushstring(L, name);
     lua_call(L, 1, 1);
     if (!lua_isfunction(L, -1))
