@@ -20,15 +20,31 @@ static int64_t free_bytes(const char *path)
                      disk.f_frsize);
 }
 
+static bool is_this_machine(struct text name)
+{
+    char own[256] = "";
+
+    return gethostname(own, sizeof(own) - 1) == 0 &&
+           text_equal(name, text_of(own));
+}
+
+struct check {
+    struct status_report *report;
+    bool measured;
+};
+
 static enum status take_disk(void *arg, struct db_rows *row, struct diag *diag)
 {
-    struct status_report *report = arg;
+    struct check *check = arg;
+    struct status_report *report = check->report;
     const char *path;
     int64_t left;
 
     (void)diag;
-    if (db_is_null(row, 0))
+    if (db_is_null(row, 0) ||
+        (!db_is_null(row, 2) && !is_this_machine(db_get_text(row, 2))))
         return STATUS_OK;
+    check->measured = true;
     path = arena_string(&report->arena, db_get_text(row, 0));
     left = db_is_null(row, 1) ? free_bytes(path) : db_get_int64(row, 1);
     if (left >= FULL_BYTES)
@@ -43,13 +59,20 @@ static enum status take_disk(void *arg, struct db_rows *row, struct diag *diag)
 
 void status_disk_check(const struct status_reading *reading)
 {
+    static const enum sql_statement ways[] = {SQL_STATUS_DISK,
+                                              SQL_STATUS_DISK_PLUGIN};
     struct status_report *report = reading->report;
     struct db *db = reading->app->db;
+    struct check check = {.report = report};
+    enum status status = STATUS_OK;
     struct diag why;
 
-    if (catalog_raw(db_dialect(db), SQL_STATUS_DISK).data == NULL ||
-        db_rows_each(db, SQL(STATUS_DISK), take_disk, report, &why) !=
-            STATUS_UNAVAILABLE)
+    for (size_t i = 0; i < sizeof(ways) / sizeof(*ways); i++)
+        if (status == STATUS_OK && !check.measured &&
+            catalog_raw(db_dialect(db), ways[i]).data != NULL)
+            status = db_rows_each(db, DB_BIND(ways[i]), take_disk, &check,
+                                  &why);
+    if (status != STATUS_UNAVAILABLE)
         return;
     status_word_say(report, true,
                     "the disk of the database is full or failing: %s; free "

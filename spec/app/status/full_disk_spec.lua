@@ -16,7 +16,6 @@ describe("status", function()
     assert.is_true(mounted, "this spec must be allowed to mount a small file system")
     assert.not_matches("disk", (app:read "roomy":gsub("/disk/", "")))
     assert.matches("problem: the disk of the database is full.*exit 0", app:read "open")
-    assert.matches("disk is full.*exit 69", app:read "closed")
   end
 
   before_each(function()
@@ -35,6 +34,7 @@ describe("status", function()
         sqlite3 "$DISK/e.db" 'PRAGMA wal_checkpoint(TRUNCATE)' >/dev/null
         fill 0; look closed
       ]]
+      assert.matches("disk is full.*exit 69", app:read "closed")
     end)
   end)
 
@@ -56,6 +56,26 @@ describe("status", function()
         fill 0; look open; make_room
         rm "$DISK"/data/base/*/pg_internal.init # as after a vacuum of a catalog
         fill 0; look closed
+      ]]
+      assert.matches("disk is full.*exit 69", app:read "closed")
+    end)
+  end)
+
+  dialect.only("mysql", function()
+    it("names the full disk of a server on this machine #slow", function()
+      on_small_disk [[
+        mount -o remount,size=128m "$DISK"; PATH=$PATH:/usr/sbin
+        options="--no-defaults --datadir=$DISK/data --user=root --innodb-log-file-size=8M"
+        mariadb-install-db $options --skip-test-db >/dev/null || exit 98
+        mariadbd $options --skip-networking --skip-grant-tables --socket="$DISK/s" 2>server.log &
+        trap "kill -KILL $!; wait" EXIT
+        until mariadb --no-defaults -S "$DISK/s" -e 'CREATE DATABASE a' 2>/dev/null; do
+          kill -0 $! || exit 97; sleep 0.1
+        done
+        url="mysql:///a?user=root&socket=$DISK/s"
+        "$MOONTIDE" run --until-idle --database "$url" || exit 96
+        look roomy
+        fill 0; look open
       ]]
     end)
   end)

@@ -1,7 +1,2 @@
--- The free bytes of the data directory. It needs MariaDB's plugin disks, and the
--- privilege FILE.
-SELECT @@datadir, CAST(available * 1024 AS SIGNED)
-  FROM information_schema.disks
- WHERE LOCATE(CONCAT(TRIM(TRAILING '/' FROM path), '/'), @@datadir) = 1
- ORDER BY LENGTH(path) DESC
- LIMIT 1
+-- The data directory, which the caller can measure if it runs on that machine.
+SELECT @@datadir, NULL, @@hostname

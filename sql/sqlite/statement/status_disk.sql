@@ -1,2 +1,2 @@
 -- The database's file, whose free space the caller measures.
-SELECT file, NULL FROM pragma_database_list WHERE name = 'main' AND file <> ''
+SELECT file, NULL, NULL FROM pragma_database_list WHERE name = 'main' AND file <> ''
