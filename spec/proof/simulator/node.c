@@ -98,7 +98,9 @@ static enum status switch_scripts(struct life *life, int release, bool checked,
     }
     if (status != STATUS_OK)
         return status;
+    life->worker->deploys = !checked;
     status = host_switch(life->worker->host, script, &terms, diag);
+    life->worker->deploys = false;
     if (status != STATUS_OK)
         script_close(script);
     return status;

@@ -25,6 +25,7 @@ struct node_worker {
     unsigned moved;    /* marks that the supervisor has announced */
     int64_t ready_at;  /* since when it runs that release */
     int64_t reload_at; /* the earliest retry of a refused reload */
+    bool deploys;      /* in a reload; without a supervisor, no slot says so */
 };
 
 struct node {

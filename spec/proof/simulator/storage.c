@@ -51,7 +51,8 @@ static void is_reloading(sqlite3_context *context, int count,
 
     (void)count, (void)args;
     sqlite3_result_int(context, worker != NULL &&
-                                    attempt_slot_is_reloading(&worker->slot));
+                                    (worker->deploys ||
+                                     attempt_slot_is_reloading(&worker->slot)));
 }
 
 static void lease_taken(sqlite3_context *context, int count,
