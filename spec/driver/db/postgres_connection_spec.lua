@@ -158,6 +158,31 @@ dialect.only("postgres", function()
     end, 60, "prepared statements and a listener")
   end)
 
+  it("prepares the settings too behind a session pooler, once they repeat", function()
+    observe()
+    app:configure "batch = 1"
+    app:write("handlers/prepared.lua", [[return require("moontide").sql_projection "prepared" { tables = "runs.sql",
+      on = { ["thing.Happened"] = function(_, ctx)
+        ctx:execute [=[INSERT INTO runs SELECT count(*) FROM pg_prepared_statements
+          WHERE statement LIKE 'SELECT%Time' || 'Zone%']=] end } }]])
+    app:write("runs.sql", "CREATE TABLE IF NOT EXISTS runs (prepared INTEGER);")
+    local events = {}
+    for i = 1, 120 do events[i] = {} end
+    app:append(events)
+    app:ok("run", "--until-idle", "--workers", "0", "--database", server:pooler "session")
+    assert.equal("t", server:value "SELECT max(prepared) > 0 FROM runs")
+    assert.equal("UTC 0 5s 2s|120", server:value "SELECT settings, count(*) FROM seen GROUP BY 1")
+  end)
+
+  it("names the remedy for a pooled session that another client has made read-only", function()
+    app:append { {} }
+    local url = server:pooler("transaction", 1)
+    psql(url, "SET default_transaction_read_only = on")
+    local result = app:moontide("append", "--database", url, { stdin = application.ndjson { {} } })
+    assert.equal(69, result.code)
+    assert.matches("RECONNECT", result.err)
+  end)
+
   it("reads an answer whose end libpq has already decrypted", function()
     local events = {}
     for i = 1, 14 do events[i] = { payload = ('{"text":"%s"}'):format(("x"):rep(7000)) } end

@@ -226,8 +226,12 @@ static enum status judge_server(const struct db_session *session,
     if (!session->read_only && PQgetvalue(about, 0, 5)[0] != 0)
         return diag_set(diag, STATUS_UNAVAILABLE,
                         "server %s is not accepting writes: "
-                        "default_transaction_read_only is on",
-                        PQhost(session->conn));
+                        "default_transaction_read_only is on%s",
+                        PQhost(session->conn),
+                        session->pooled
+                            ? "; if another client has left that setting in "
+                              "the pool, run the pooler's RECONNECT"
+                            : "");
     if (PQgetisnull(about, 0, 1) == 0)
         return diag_set(
             diag, STATUS_UNAVAILABLE,

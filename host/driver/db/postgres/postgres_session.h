@@ -200,7 +200,8 @@ struct db_session {
     uint64_t ahead_clock;
     unsigned omitted_settings; /* bits; the server lacks or refuses them */
     struct buffer settings; /* sent in each transaction when using a pooler */
-    struct buffer text;     /* scratch space for building statements */
+    int64_t settings_sent;
+    struct buffer text; /* scratch space for building statements */
     struct postgres_params params;
     int64_t round_trips;
 };

@@ -9,6 +9,10 @@
  * its locks after half an hour. A batch of slow handlers takes minutes. */
 #define IDLE_LIMIT_MS INT64_C(1800000)
 
+/* A short command may never reuse a prepared statement, and then works even in
+ * a transaction pool. Its settings must not be the first. */
+#define UNPREPARED_SENDS 100
+
 static const struct setting {
     const char *name, *value;
     bool optional; /* no result depends on it */
@@ -50,7 +54,7 @@ static void append_all(const struct db_session *session, struct buffer *out)
                                            : IDLE_LIMIT_MS;
 
     buffer_printf(out,
-                  "SELECT set_config('lock_timeout', '%lld', %s),"
+                  "SELECT num_nulls(set_config('lock_timeout', '%lld', %s),"
                   " set_config('idle_in_transaction_session_timeout',"
                   " '%lld', %s)",
                   (long long)(session->busy_timeout / 1000), local,
@@ -62,6 +66,7 @@ static void append_all(const struct db_session *session, struct buffer *out)
     if (session->read_only)
         buffer_printf(out, ", set_config('%stransaction_read_only', 'on', %s)",
                       is_local(session) ? "" : "default_", local);
+    buffer_append_char(out, ')'); /* one column keeps the answer short */
 }
 
 /* Frees `text`. */
@@ -117,6 +122,19 @@ bool postgres_settings_drop_refused(struct db_session *session)
     return session->omitted_settings != before;
 }
 
+static enum status send_prepared(struct db_session *session, struct diag *diag)
+{
+    const struct db_sql sql = db_sql_make(buffer_text(&session->settings),
+                                          DB_HOST);
+    const enum status status = postgres_cache_send(
+        session, &sql, &(struct postgres_params){.count = 0}, true, PG_NO_ITEM,
+        diag);
+
+    if (status == STATUS_OK)
+        session->commands[session->ncommands - 1].sent = PG_SENT_SESSION;
+    return status;
+}
+
 enum status postgres_settings_send(struct db_session *session,
                                    struct diag *diag)
 {
@@ -124,6 +142,9 @@ enum status postgres_settings_send(struct db_session *session,
         return STATUS_OK;
     if (session->settings.len == 0)
         append_all(session, &session->settings);
+    if (session->pooled && session->prepare &&
+        session->settings_sent++ >= UNPREPARED_SENDS)
+        return send_prepared(session, diag);
     return postgres_pipe_text(session, PG_SENT_SESSION, session->settings.data,
                               diag);
 }
