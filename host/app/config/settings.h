@@ -38,6 +38,8 @@ struct settings {
     int64_t lease_rebalance_us; /* interval between rebalancing checks */
     bool reload_watch;
     int64_t reload_settle_us;
+    int64_t deploy_abandon_after_us; /* 0: never */
+    int64_t deploy_keep_missed_us;   /* 0: nothing is recorded */
     int64_t limit_time_us;
     int64_t limit_memory;
     int64_t limit_payload;
