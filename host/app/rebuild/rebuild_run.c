@@ -3,6 +3,7 @@
 #include "app/archived_reads.h"
 #include "app/declared_table.h"
 #include "app/rebuild/projection_rename.h"
+#include "app/rebuild/rebuild_readers.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/rebuild/table_setup.h"
 #include "base/memory.h"
@@ -12,7 +13,6 @@
 #include "engine/step/start.h"
 #include "sql_statements.h"
 #include "store/schema/table_definition.h"
-#include "store/topic/read_model_topic.h"
 
 /* How long a rebuild retries after conflicts with other transactions. */
 #define TRY_FOR_US (10 * CLOCK_SECOND)
@@ -167,27 +167,16 @@ static enum status prepare_sql(struct application *app,
     return table_setup_run(&setup, diag);
 }
 
-/* A reader that handles retractions undoes each state first. */
-static void warn_of_readers(struct application *app, const char *projection)
+static void warn_of_reader(void *arg, const struct declaration *reader,
+                           const char *source)
 {
-    size_t count;
-    const struct declaration *list = script_declarations(app->script, &count);
+    struct application *app = arg;
 
-    for (const struct declaration *d = list; d < list + count; d++) {
-        if (declaration_is_projection(d) || d->retracts)
-            continue;
-        for (size_t i = 0; i < d->nsources; i++) {
-            const char *read = read_model_topic_projection(d->sources[i]);
-
-            if (read != NULL && strcmp(read, projection) == 0)
-                log_write(&app->log, LOG_WARN,
-                          &(struct log_about){.consumer = d->name},
-                          "will get each rebuilt state of '%s' as a new "
-                          "message; if its effects must not repeat, run "
-                          "`moontide pause %s` now",
-                          projection, d->name);
-        }
-    }
+    log_write(&app->log, LOG_WARN,
+              &(struct log_about){.consumer = reader->name},
+              "will get each rebuilt state of '%s' as a new message; if its "
+              "effects must not repeat, run `moontide pause %s` now",
+              source, reader->name);
 }
 
 static enum status start(struct application *app,
@@ -212,7 +201,7 @@ static enum status start(struct application *app,
     status = rebuild_start(&declared->consumer, &terms, &report->result, diag);
     report->table = task.change.done;
     if (status == STATUS_OK && report->result.changed)
-        warn_of_readers(app, d->name);
+        rebuild_readers_each(app->script, d->name, warn_of_reader, app);
     return status;
 }
 

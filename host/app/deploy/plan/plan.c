@@ -12,6 +12,7 @@
 #include "app/deploy/plan/plan_one_way.h"
 #include "app/deploy/plan/plan_prefixes.h"
 #include "app/deploy/plan/plan_projection.h"
+#include "app/deploy/plan/plan_readers.h"
 #include "app/deploy/plan/plan_sagas.h"
 #include "app/deploy/plan/plan_sources.h"
 #include "app/deploy/plan/plan_values.h"
@@ -344,6 +345,7 @@ static const struct {
     {.run = plan_corrections},
     {.run = plan_values},
     {.run = plan_sagas},
+    {.run = plan_readers},
     {.run = plan_one_way},
     {.run = list_untried},
 };
