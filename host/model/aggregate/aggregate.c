@@ -22,6 +22,7 @@
 #include "model/cause.h"
 #include "store/topic/events/append.h"
 #include "store/topic/events/closed_streams.h"
+#include "store/topic/events/event_stream.h"
 
 enum status aggregates_open(const struct aggregates_options *options,
                             struct aggregates **aggregates, struct diag *diag)
@@ -346,12 +347,32 @@ static enum status refuse_closed(struct dispatch *d, struct diag *diag)
                                  diag);
 }
 
+/* A closed stream refuses every command, so it needs no state, and its `apply`
+ * functions may be gone. Returns OK if the failed load was of such a stream. */
+static enum status excuse_closed(struct dispatch *d, struct diag *diag)
+{
+    struct event_store *store = d->aggregates->options.store;
+    const struct text type = text_of(d->declaration->name);
+    enum status status;
+
+    d->closed = false;
+    status = event_stream_closings(store, d->db, type, &d->command->id, 1,
+                                   &d->closed, diag);
+    if (status != STATUS_OK || !d->closed)
+        return status != STATUS_OK ? status : STATUS_FAILED;
+    d->failure->waits = d->outcome->outdated = false;
+    return event_stream_ends(store, d->db, type, &d->command->id, 1, &d->last,
+                             diag);
+}
+
 static enum status run(struct dispatch *d, struct diag *diag)
 {
     struct handler_decision *decision = &d->decision;
     enum status status = d->command->by_tags ? aggregate_tags_load(d, diag)
                                              : aggregate_load(d, diag);
 
+    if (status == STATUS_FAILED && d->declaration->closes && !d->needs_stored)
+        status = excuse_closed(d, diag);
     if (status == STATUS_OK && d->closed && d->declaration->closes)
         return refuse_closed(d, diag);
     if (status == STATUS_OK && d->command->has_expected &&

@@ -399,8 +399,8 @@ dialect.each(function(database)
       prepare(CASES[1])
       assert.same({ changes = {}, deployable = true }, app:json "plan")
       write('totals("c", { ' .. WIDER .. " })")
-      assert.matches("^declaration %(start: halt, reload: accept%): handlers/c.lua:%d+: projection 'c' [^\n]*\n$",
-        app:expect(3, "plan").out)
+      assert.matches("^declaration %(start: halt, reload: accept%): handlers/c.lua:%d+: projection 'c' [^\n]*\n"
+        .. "one%-way %(allow%): [^\n]*\n$", app:expect(3, "plan").out)
     end)
 
     if database.name == "postgres" then

@@ -175,6 +175,36 @@ dialect.each(function(database)
         refused("lost its apply function", aggregate() .. view)
       end)
 
+      it("needs no apply function for closed streams, which still refuse commands as closed", function()
+        local function closing(apply) return (aggregate(apply):gsub("commands =", "closes = true, %0")) end
+        local function close(id) rig.app:ok("close", kit.aggregate, id) end
+        start(closing(SHIPPED))
+        tell("O-1", "Shipped")
+        local others = {}
+        for i = 1, 1100 do others[i] = { aggregate_type = "other", type = "Placed" } end
+        rig.app:append(others)
+        tell("O-2", "Shipped", "Shipped")
+        assert.matches("position 1$", plan(3, "stranded", closing()))
+        start(closing())
+        close "O-1"
+        assert.matches("lost its apply function for 'Shipped'.* position 1102", problems())
+        assert.matches("no apply", rig.app:moontide("command", kit.aggregate, "O-2", "go").err)
+        close "O-2"
+        assert.same({ "", "" }, { problems(), rig.app:ok "plan" })
+        assert.matches("is closed", rig.app:fails(3, "command", kit.aggregate, "O-1", "go"))
+        start(closing(SHIPPED))
+        assert.equal("", plan(0, "stranded", closing()))
+      end)
+
+      it("is only a warning for scripts that were deployed before, and never declared the aggregate", function()
+        start(VIEW)
+        start(aggregate() .. VIEW)
+        tell("O-1", "Placed")
+        assert.matches("declared only by other scripts", plan(0, "aggregate", VIEW))
+        assert.matches("no longer declared", plan(3, "stranded", VIEW .. VIEW:gsub("orders", "new")))
+        reload(VIEW)
+      end)
+
       it("needs the aggregate, unless that has no events or belongs to other scripts", function()
         start(aggregate() .. VIEW)
         assert.matches("no longer declared", plan(0, "aggregate", VIEW))
@@ -265,6 +295,22 @@ dialect.each(function(database)
         assert.equal("", plan(0, "state", saga(PAY)))
         tell("O-1", "Placed")
         assert.matches("1 saga with a newer state", plan(3, "state", saga(PAY)))
+      end)
+
+      it("includes a projection's new handler, unless it has on_change", function()
+        local function view(rest, handler)
+          return (VIEW:gsub("on = {", rest .. " on = { " .. (handler and handler .. "," or "")))
+        end
+        start(VIEW)
+        tell("O-1", "Placed")
+        assert.matches("projection 'orders' gains the type 'Shipped'", plan(0, "one-way", view("", SHIPPED)))
+        assert.equal("", plan(0, "one-way", (VIEW:gsub("function%(%)", "function(s) s.n = 1"))))
+        start(view("", SHIPPED))
+        assert.equal("", plan(0, "one-way", VIEW))
+        tell("O-1", "Shipped")
+        assert.matches("would be halted", plan(3, "declaration", VIEW))
+        start(view('on_change = "rebuild",'))
+        assert.equal("", plan(0, "one-way", view('on_change = "rebuild",', SHIPPED)))
       end)
 
       it("excludes new declarations, reordered steps and a step without a reply", function()

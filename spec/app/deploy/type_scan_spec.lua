@@ -36,8 +36,9 @@ dialect.each(function(database)
       deploy(1000)
       write { a = "Early", b = "Late", c = "Late", d = "Unused" }
       local changes, states, status = {}, {}, json "status"
-      for _, found in ipairs(json "plan".changes) do changes[found.name] = found.change end
-      assert.same({ a = "declaration", b = "declaration", c = "types", d = "types" }, changes)
+      for _, found in ipairs(json "plan".changes) do changes[#changes + 1] = found.name .. " " .. found.change end
+      assert.same({ "a declaration", "b declaration", "c types", "d types", "a one-way", "b one-way", "c one-way",
+        "d one-way" }, changes)
       assert.matches("^projection 'a' will be halted[^\n]*$", table.concat(status.problems, "\n"))
       assert.equal(3, select(2, table.concat(status.notes):gsub("`moontide plan` shows", "")))
       app:moontide("run", "--until-idle")

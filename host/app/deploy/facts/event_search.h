@@ -17,8 +17,10 @@ struct event_search {
     /* If it is NULL, every event of the filter matches. */
     bool (*matches)(void *arg, const struct message *event);
     void *arg;
+    bool skips_closed; /* the filter must name exactly one aggregate */
     struct high_water_mark mark;
     int64_t found; /* the position of the match, or 0 */
+    bool skipped;  /* a match in a closed stream */
 };
 
 #define EVENT_SEARCH_ALL INT64_MAX

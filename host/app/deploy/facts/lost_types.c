@@ -11,6 +11,9 @@
  * at 70000. The deployment stores 69999. `status` reads only BRIEF_SPAN
  * positions, and still finds the event. If the function returns and is lost
  * again, the search starts at 0.
+ *
+ * Closed streams accept no command, so their events do not count. If that
+ * event's stream is closed later, `status` must search on for the next one.
  */
 #include "app/deploy/facts/lost_types.h"
 
@@ -68,6 +71,7 @@ static enum status add(struct lost_types *lost, const struct state_row *row,
                                              .naggregates = 1},
                                   .matches = any ? lacks_apply : NULL,
                                   .arg = lost};
+    const int64_t after = deployed ? strtoll(row->value, NULL, 10) : 0;
     struct lost_type *item;
     enum status status;
 
@@ -84,11 +88,15 @@ static enum status add(struct lost_types *lost, const struct state_row *row,
         .aggregate = d, .type = row->key, .deployed = deployed};
     if (lost->brief && !deployed)
         return STATUS_OK;
+    search.skips_closed = d->closes;
     status = db_begin_read(lost->app->db, diag);
     if (status == STATUS_OK)
         status = event_search_after(
-            &search, deployed ? strtoll(row->value, NULL, 10) : 0,
-            lost->brief ? BRIEF_SPAN : EVENT_SEARCH_ALL, diag);
+            &search, after, lost->brief ? BRIEF_SPAN : EVENT_SEARCH_ALL, diag);
+    if (status == STATUS_OK && lost->brief && search.skipped &&
+        search.found == 0)
+        status = event_search_after(&search, after + BRIEF_SPAN,
+                                    EVENT_SEARCH_ALL, diag);
     db_rollback(lost->app->db);
     item->found = search.found;
     item->clear = search.found > 0

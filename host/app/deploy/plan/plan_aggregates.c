@@ -63,6 +63,14 @@ static enum status inspect_removed(struct plan *plan, const char *name,
 
     if (newest > 0 && release_of_name(&plan->previous, name) != newest)
         return STATUS_OK;
+    /* Scripts that were deployed before have never declared it. */
+    if (plan->release.number > 0) {
+        plan_add(plan, CHANGE_AGGREGATE, name,
+                 "aggregate '%s' is declared only by other scripts, so its "
+                 "commands need a host with those",
+                 name);
+        return STATUS_OK;
+    }
     if (own && !plan->for_status) {
         status = db_begin_read(plan->app->db, diag);
         if (status == STATUS_OK)

@@ -80,6 +80,25 @@ static void note_applied(struct plan *plan, const struct declaration *d,
                      d->file, d->line, d->name, TEXT_ARGS(d->types[i]));
 }
 
+/* A rollback loses the type again, which halts the projection once it has
+ * passed such an event. With on_change, it is rebuilt instead. */
+static void note_projection(struct plan *plan, const struct declaration *d,
+                            const struct formats *read)
+{
+    if (!read->known || ((d->rebuild_on_change || d->side_by_side) &&
+                         !plan_has(plan, CHANGE_TYPES, d->name)))
+        return;
+    for (size_t i = 0; i < d->nstored; i++)
+        if (formats_get(read, d->stored[i]) == NULL)
+            plan_add(plan, CHANGE_ONE_WAY, d->name,
+                     "%s:%d: projection '%s' gains the type '" TEXT_FORMAT
+                     "'; once it has passed such an event, a rollback halts it "
+                     "until `moontide rebuild %s` or `moontide resume %s "
+                     "--accept`",
+                     d->file, d->line, d->name, TEXT_ARGS(d->stored[i]),
+                     d->name, d->name);
+}
+
 static void note_saga(struct plan *plan, const struct declaration *d)
 {
     const struct formats steps = formats_read(&plan->previous, d->name,
@@ -130,6 +149,8 @@ static enum status inspect(struct plan *plan, const struct declaration *d,
                  d->file, d->line, d->name);
     else if (d->kind == DECLARATION_SAGA)
         note_saga(plan, d);
+    else if (declaration_is_projection(d))
+        note_projection(plan, d, &types);
     for (size_t i = 0; status == STATUS_OK && i + 1 < types.count; i += 2)
         status = inspect_revision(plan, d, types.items[i],
                                   strtol(types.items[i + 1].data, NULL, 10),
