@@ -8,6 +8,7 @@
 #include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
 #include "model/saga/saga_retention.h"
+#include "run/upkeep/late_watch.h"
 
 #include <stdlib.h>
 
@@ -100,6 +101,7 @@ static const struct cleanup_kind KINDS[] = {
     {"command results", command_results, CLEANUP_SHARED, 60, true},
     {"stack traces", stack_traces, CLEANUP_SHARED, 3600, true},
     {"completed sagas", completed_sagas, CLEANUP_SHARED, 60, false},
+    {"late successes", late_watch_run, CLEANUP_SCRIPTS, 60, false},
 };
 
 static void add_turn(struct cleanup *cleanup, const struct cleanup_kind *kind)

@@ -1,6 +1,7 @@
 /*
  * Cleanup -- deletes old rows periodically, one batch at a time. The table in
- * cleanup.c and the features list the kinds of row.
+ * cleanup.c and the features list the kinds of row. One kind only searches
+ * (run/upkeep/late_watch.h).
  */
 #ifndef HOST_RUN_UPKEEP_CLEANUP_H
 #define HOST_RUN_UPKEEP_CLEANUP_H

@@ -135,6 +135,29 @@ static const char *describe_step(const struct saga_step_rule *r,
     return kept;
 }
 
+const char *manifest_successes_key(const char *step_key, struct arena *arena)
+{
+    struct buffer key = BUFFER_EMPTY;
+    const char *kept;
+
+    buffer_printf(&key, "successes of %s", step_key);
+    kept = arena_string(arena, buffer_text(&key));
+    buffer_free(&key);
+    return kept;
+}
+
+static void add_step(struct manifest *manifest, struct arena *arena,
+                     const char *saga, const struct saga_step_rule *r)
+{
+    const char *key = saga_declared_key(r->name, arena);
+    struct buffer list = BUFFER_EMPTY;
+
+    add(manifest, arena, saga, key, describe_step(r, arena));
+    manifest_list_write(r->forward.succeeds, r->forward.nsucceeds, &list);
+    add(manifest, arena, saga, manifest_successes_key(key, arena), list.data);
+    buffer_free(&list);
+}
+
 static void add_steps(struct manifest *manifest, struct arena *arena,
                       const struct declaration *d)
 {
@@ -144,8 +167,7 @@ static void add_steps(struct manifest *manifest, struct arena *arena,
     for (size_t i = 0; i < d->nsteps; i++) {
         const struct saga_step_rule *r = &d->steps[i];
 
-        add(manifest, arena, d->name, saga_declared_key(r->name, arena),
-            describe_step(r, arena));
+        add_step(manifest, arena, d->name, r);
         write_replies(r->name, r->forward.succeeds, r->forward.nsucceeds,
                       &list);
         write_replies(r->name, r->fails, r->nfails, &list);

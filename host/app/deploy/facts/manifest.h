@@ -72,6 +72,10 @@ enum status manifest_read_entry(const struct state_table *state,
                                 struct arena *arena, const char **value,
                                 struct diag *diag) MUST_CHECK;
 
+/** The key of a JSON array with the successes of a saga's step, which outlasts
+ * the step. It lives in `arena`. See saga_declared_key for `step_key`. */
+const char *manifest_successes_key(const char *step_key, struct arena *arena);
+
 /** The value of MANIFEST_DESTINATION. */
 void manifest_destination(const struct publisher *publisher,
                           char out[DIGEST_LEN + 1]);

@@ -9,6 +9,7 @@
 #include "app/deploy/plan/plan_corrections.h"
 #include "app/deploy/plan/plan_database.h"
 #include "app/deploy/plan/plan_first_names.h"
+#include "app/deploy/plan/plan_late.h"
 #include "app/deploy/plan/plan_one_way.h"
 #include "app/deploy/plan/plan_prefixes.h"
 #include "app/deploy/plan/plan_projection.h"
@@ -345,6 +346,7 @@ static const struct {
     {.run = plan_corrections},
     {.run = plan_values},
     {.run = plan_sagas},
+    {.run = plan_late},
     {.run = plan_readers},
     {.run = plan_one_way},
     {.run = list_untried},
