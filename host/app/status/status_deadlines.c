@@ -157,6 +157,9 @@ static void overdue_problem(const struct status_report *report,
         buffer_append_string(sentence, "; no script declares the saga");
     else if (!status_word_is_in(consumer, CONSUMER_RUNNING))
         buffer_printf(sentence, "; none fires while it is %s", consumer->state);
+    else if (consumer->nowners == 0 && report->nscripts > 0)
+        buffer_append_string(
+            sentence, "; no host has claimed it, so see the hosts' logs");
     else if (consumer->nowners == 0)
         buffer_append_string(sentence, "; no host runs it: they fire when one "
                                        "starts");

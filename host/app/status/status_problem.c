@@ -82,7 +82,7 @@ static const char *stall_cause(const struct status_report *report,
     if (consumer->reserved != NULL && !status_owner_missing(consumer))
         return consumer->reserved;
     if (consumer->abandoned)
-        return "start a host with the scripts that were deployed last";
+        return "it has stopped, and another problem gives the reason";
     if (report->locks.met && !status_owner_missing(consumer))
         return "a locked table may stop it";
     if (consumer->nowners > 0)

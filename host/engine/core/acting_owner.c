@@ -11,7 +11,9 @@ static enum status stop(struct consumer *c, struct diag *diag)
     c->declaration.unchecked = true;
     return diag_set(diag, STATUS_REFUSED,
                     "%s '%s' has reached an event that only later scripts "
-                    "handle, and " OWNER_ABANDONED,
+                    "handle, and waits until a host can run those; if none has "
+                    "them, deploy them again, or run `moontide reload` on this "
+                    "host or restart it to go back to its scripts",
                     c->name.type, c->name.name);
 }
 

@@ -8,31 +8,36 @@
  * of every remaining host out of service. */
 static void health_members(struct result *r, const void *value)
 {
-    const bool *abandoned = value;
+    const char *const *warning = value;
 
     result_constant(r, "status", "ok");
-    result_string(
-        r, "warning?",
-        *abandoned
-            ? "a consumer has stopped (see `moontide status`): " OWNER_ABANDONED
-            : NULL);
+    result_string(r, "warning?", *warning);
 }
 
-static const struct result_type health = RESULT("Health", bool, health_members);
+static const struct result_type health = RESULT("Health", const char *,
+                                                health_members);
 
 static void answer_ok(struct admin_request *request)
 {
     /* admin_answer needs an `op`, which /healthz lacks. */
     result_write(&(struct result){.out = &request->response}, &health,
-                 &(bool){false});
+                 &(const char *){NULL});
     request->code = 200;
 }
+
+#define STOPPED "a consumer has stopped (see `moontide status`)"
 
 static enum status note_abandoned(void *arg, struct db_rows *row,
                                   struct diag *diag)
 {
-    (void)row, (void)diag;
-    *(bool *)arg = true;
+    const char **warning = arg;
+
+    (void)diag;
+    /* This route needs no token, so it shows no stored reason. */
+    if (db_is_null(row, 2))
+        *warning = STOPPED ": " OWNER_ABANDONED;
+    else if (*warning == NULL)
+        *warning = STOPPED;
     return STATUS_OK;
 }
 
@@ -41,7 +46,7 @@ static void check_ready(const struct op_context *context,
                         struct admin_request **requests, size_t count)
 {
     struct high_water_mark mark;
-    bool abandoned = false;
+    const char *warning = NULL;
     struct diag diag;
     enum status status = high_water_mark_read(context->app->db,
                                               TOPIC_EVENT_STORE, &mark, &diag);
@@ -49,12 +54,12 @@ static void check_ready(const struct op_context *context,
     if (status == STATUS_OK)
         status = db_check_writable(context->app->db, &diag);
     if (status == STATUS_OK)
-        (void)!owner_each_abandoned(context->app->db, note_abandoned,
-                                    &abandoned, &diag);
+        (void)!owner_each_abandoned(context->app->db, note_abandoned, &warning,
+                                    &diag);
     for (size_t i = 0; i < count; i++) {
         requests[i]->failure = status;
-        if (abandoned)
-            admin_answer(requests[i], &(bool){true});
+        if (warning != NULL)
+            admin_answer(requests[i], &warning);
         else if (status == STATUS_OK)
             answer_ok(requests[i]);
         else

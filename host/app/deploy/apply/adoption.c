@@ -20,8 +20,13 @@
 
 #include "app/deploy/apply/activation.h"
 #include "app/deploy/apply/missed_record.h"
+#include "app/deploy/facts/deployed_host.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
+
+#define CANNOT_RUN                                                             \
+    "a running host has the scripts that were deployed last, but cannot run "  \
+    "it with them; see that host's log, or run `moontide plan` there"
 
 enum outcome { KEPT, ADOPTED, UNEVEN };
 
@@ -174,13 +179,25 @@ static enum status adopt(const struct deployment *deployment,
     return status == STATUS_CONFLICT ? STATUS_OK : status;
 }
 
-static enum status record_stop(struct application *app,
+static enum status record_stop(const struct activations *known,
                                const struct declaration *d,
                                struct adoption *adoption, const char *reason,
-                               struct diag *diag)
+                               const char *uneven, struct diag *diag)
 {
-    enum status status = db_begin(app->db, diag);
+    struct application *app = known->deployment->app;
+    bool has_host;
+    enum status status = deployed_host_runs(
+        app, &known->release, &known->manifest, d->name, &has_host, diag);
 
+    if (status != STATUS_OK)
+        return status;
+    if (uneven != NULL)
+        reason = uneven;
+    else if (has_host)
+        reason = CANNOT_RUN;
+    adoption->logged &= adoption->has_host == has_host;
+    adoption->has_host = has_host;
+    status = db_begin(app->db, diag);
     if (status == STATUS_OK)
         status = owner_await(app->db, adoption->owner.consumer_id, reason,
                              diag);
@@ -230,7 +247,6 @@ enum status adoption_try(struct application *app, const struct declaration *d,
         if (status == STATUS_OK && !moves_involve(&moves, d->name))
             status = adopt(&deployment, &activation, abandoned, &outcome, diag);
     }
-    activations_free(&known);
     if (outcome == UNEVEN)
         why = *diag;
     adoption->adopted = outcome == ADOPTED;
@@ -242,8 +258,9 @@ enum status adoption_try(struct application *app, const struct declaration *d,
                       ? " until an event arrives that only that code handles"
                       : "");
     else if (status == STATUS_OK && abandoned)
-        status = record_stop(app, d, adoption,
-                             outcome == UNEVEN ? why.message : reason, diag);
+        status = record_stop(&known, d, adoption, reason,
+                             outcome == UNEVEN ? why.message : NULL, diag);
+    activations_free(&known);
     if (status != STATUS_OK || outcome != UNEVEN)
         return status;
     *diag = why;

@@ -14,7 +14,8 @@ struct adoption {
     /* monotonic time since which no instance has run the consumer, or 0 */
     int64_t since;
     bool logged;
-    bool adopted; /* by the last call */
+    bool has_host; /* when the stop was logged; see deployed_host_runs */
+    bool adopted;  /* by the last call */
 };
 
 /** Call it repeatedly for a consumer that this host may not run. If no host
