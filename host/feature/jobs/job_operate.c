@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "base/sizes.h"
+#include "feature/jobs/job_gaps.h"
 #include "feature/jobs/job_past.h"
 #include "feature/jobs/job_throttle.h"
 #include "feature/jobs/job_upkeep.h"
@@ -383,6 +384,10 @@ enum status job_operate_replay(const struct typed_env *env,
     r.env.arena = &arena;
     while (status == STATUS_OK && more)
         status = replay_page(&r, streams, count, &more, diag);
+    if (writes(op, status) && op->filter.key == NULL &&
+        op->filter.event == NULL)
+        status = job_gaps_fill(env, listener, op->filter.type,
+                               &op->filter.search, diag);
     arena_free(&arena);
     return status;
 }

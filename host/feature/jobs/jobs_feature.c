@@ -7,6 +7,7 @@
 #include "app/tries.h"
 #include "app/typed_events.h"
 #include "feature/jobs/host_jobs.h"
+#include "feature/jobs/job_gaps.h"
 #include "feature/jobs/job_past.h"
 #include "feature/jobs/job_roster.h"
 #include "feature/jobs/job_types.h"
@@ -27,13 +28,17 @@ static enum status record_roster(const struct state_table *state,
 static enum status deploy_routes(void *arg, struct diag *diag)
 {
     const struct typed_env *env = arg;
+    const struct state_table state = {env->db, env->names, true, true};
     enum status status = db_begin(env->db, diag);
 
+    if (status == STATUS_OK)
+        status = job_gaps_open(env, &state, diag);
     if (status == STATUS_OK)
         status = job_routes_deploy(env, diag);
     if (status == STATUS_OK)
         status = job_past_record_renames(env, diag);
-    return db_end(env->db, status, diag);
+    status = db_end(env->db, status, diag);
+    return status == STATUS_OK ? job_gaps_close(env, &state, diag) : status;
 }
 
 /* Makes the scripts the owner of their typed events and schedules. */

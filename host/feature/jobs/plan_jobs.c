@@ -2,10 +2,10 @@
 
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
+#include "feature/jobs/job_gaps.h"
 #include "feature/jobs/job_upkeep.h"
 #include "feature/jobs/schedules.h"
 #include "feature/jobs/status_jobs.h"
-#include "model/typed/job_routes.h"
 
 static void add_listener(struct plan *plan, const struct declaration *d,
                          const struct job_heads *heads)
@@ -31,24 +31,53 @@ static bool has_listener(const struct event_types *types, const char *name)
     return false;
 }
 
-static enum status warn_of_rollback(struct plan *plan,
-                                    const struct typed_env *env,
-                                    struct diag *diag)
+/* Old hosts create the jobs of their own listeners and of the newest ones. */
+static void warn_of_successor(struct plan *plan, const struct typed_env *env,
+                              const struct job_loss *loss)
 {
-    struct job_routes lost = {.count = 0};
-    enum status status = job_routes_list(env, &plan->state, &lost, diag);
+    const struct declaration *d = loss->successor;
+    const char *former = loss->route.listener.name;
+    const bool stays = has_listener(env->types, former);
 
-    for (size_t i = 0; i < lost.count; i++)
+    plan_add(plan, CHANGE_MOVED, d->name,
+             "%s:%d: deferred listener '%s' replaces '%s' for events of type "
+             "'%s', so both get a job for each event that a host with the "
+             "previous scripts emits; %s",
+             d->file, d->line, d->name, former, loss->route.type,
+             stays ? "if they do the same work, stop those hosts first"
+                   : "if it is the same listener, set renamed_from");
+}
+
+static void warn_of_gap(void *plan, const char *listener, const char *sentence)
+{
+    plan_add(plan, CHANGE_UNHANDLED, listener, "%s", sentence);
+}
+
+static enum status warn_of_routes(struct plan *plan,
+                                  const struct typed_env *env,
+                                  struct diag *diag)
+{
+    struct job_losses losses;
+    enum status status = job_gaps_losses(env, &plan->state, &losses, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < losses.count; i++) {
+        const struct job_route *lost = &losses.items[i].route;
+
+        if (losses.items[i].successor != NULL)
+            warn_of_successor(plan, env, &losses.items[i]);
         if (release_goes_back(
                 &plan->release,
-                release_of_name(&plan->previous, lost.items[i].listener.name)))
+                release_of_name(&plan->previous, lost->listener.name)))
             plan_add(
-                plan, CHANGE_UNHANDLED, lost.items[i].listener.name,
+                plan, CHANGE_UNHANDLED, lost->listener.name,
                 "deferred listener '%s' gets no jobs for events of type '%s' "
                 "after this rollback, and its return will not create them; "
                 "keep the listener in the scripts if it must miss none",
-                lost.items[i].listener.name, lost.items[i].type);
-    return status;
+                lost->listener.name, lost->type);
+    }
+    return status == STATUS_OK
+               ? job_gaps_preview(env, &plan->state, warn_of_gap, plan, diag)
+               : status;
 }
 
 enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
@@ -85,7 +114,7 @@ enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
                 "otherwise see `moontide jobs --listener %s`",
                 name, name);
     }
-    return status == STATUS_OK ? warn_of_rollback(plan, &env, diag) : status;
+    return status == STATUS_OK ? warn_of_routes(plan, &env, diag) : status;
 }
 
 static void add_removed_schedules(struct plan *plan,

@@ -4,6 +4,7 @@
 #include "app/status/status_lock.h"
 #include "app/status/status_word.h"
 #include "app/typed_events.h"
+#include "feature/jobs/job_gaps.h"
 #include "feature/jobs/job_throttle.h"
 #include "feature/jobs/job_unattended.h"
 
@@ -47,6 +48,12 @@ static void note_wait(struct status_report *report, const struct typed_env *env,
     buffer_free(&sentence);
 }
 
+static void note_gap(void *report, const char *listener, const char *sentence)
+{
+    (void)listener;
+    status_word_say(report, false, "%s", sentence);
+}
+
 static enum status read_all(void *self, const struct status_reading *reading,
                             struct diag *diag)
 {
@@ -83,6 +90,10 @@ static enum status read_all(void *self, const struct status_reading *reading,
         add_problem(report, count->listener, count->blocked, "blocked",
                     "restore the handler, set renamed_from, or delete");
     }
+    if (status == STATUS_OK && !own->counts_unread)
+        status = job_gaps_report(&env, &report->state,
+                                 reading->app->settings->recorded_keep_us,
+                                 note_gap, report, diag);
     (void)status_lock_met(reading, &status, diag);
     status_intake_add(reading, &own->intake);
     return STATUS_OK;

@@ -162,6 +162,8 @@ dialect.only("sqlite", function(database)
       dev:ok("emit", { stdin = '{"type":"Asked","payload":{"a":2}}' })
       dev:await "  listener toils\n"
       assert.same({}, dev:json("status").problems)
+      edit('"toils"', '"works"')
+      assert.not_matches("got no jobs", dev:ok "status")
       dev:stop()
     end)
 

@@ -5,6 +5,7 @@
 #include "app/feature.h"
 #include "engine/rows/former.h"
 #include "engine/rows/shadow.h"
+#include "feature/jobs/job_gap_store.h"
 #include "front/cli/dev/dev_advice.h"
 #include "front/cli/dev/dev_derived.h"
 #include "front/cli/dev/dev_effects.h"
@@ -278,6 +279,9 @@ enum status dev_prepare(struct dev_change *change, struct diag *diag)
     /* An undo or a switch of branches is an edit, and not a rollback. */
     if (status == STATUS_OK)
         status = release_forget(&change->state, app->script, diag);
+    /* A handler that was commented out for a while is owed no jobs. */
+    if (status == STATUS_OK)
+        status = job_gap_store_clear(&change->state, diag);
     if (status == STATUS_OK && change->switched)
         status = forget_sources(change, diag);
     if (status == STATUS_OK)
