@@ -6,6 +6,11 @@
 /* A host that is restarting gets this long to take its partitions. */
 #define GRACE_US (10 * CLOCK_SECOND)
 
+/* A host that will go back by itself stores another reason. */
+#define ABANDONED                                                              \
+    OWNER_ABANDONED                                                            \
+    "; set deploy.abandon_after to let hosts go back by themselves"
+
 #include "sql_statements.h"
 
 static struct status_consumer *consumer_of(struct status_report *report,
@@ -69,7 +74,7 @@ static enum status take_abandoned(void *arg, struct db_rows *row,
     struct status_report *report = arg;
     struct status_consumer *consumer = consumer_of(report, db_get_text(row, 0),
                                                    db_get_text(row, 1));
-    const char *reason = db_is_null(row, 2) ? OWNER_ABANDONED
+    const char *reason = db_is_null(row, 2) ? ABANDONED
                                             : arena_string(&report->arena,
                                                            db_get_text(row, 2));
 

@@ -50,7 +50,17 @@ enum status host_rollback_open(struct host *host, struct diag *diag)
                                                       : status;
 }
 
-/* A host whose consumers all run sends no statement for this. */
+static bool awaits_owner(const struct host *host)
+{
+    for (size_t i = 0; i < host->nconsumers; i++)
+        if (host->consumers[i].stalled &&
+            host->consumers[i].declared.consumer.declaration.superseded)
+            return true;
+    return false;
+}
+
+/* A host whose scripts are deployed, and whose consumers all run, sends no
+ * statement for this. */
 static bool must_poll(const struct host *host)
 {
     const struct rollback *state = &host->rollback.state;
@@ -64,7 +74,8 @@ static bool must_poll(const struct host *host)
             row->halt_reason == HALT_DECLARATION_CHANGED)
             return true;
     }
-    return state->requested != 0 || state->reserves || state->has_reserved;
+    return state->requested != 0 || state->reserves || state->has_reserved ||
+           state->watches;
 }
 
 /* The schedules and typed events need not wait for the consumers. */
@@ -92,6 +103,7 @@ enum status host_rollback_step(struct host *host, struct diag *diag)
     if (!host->options.stays || now < r->poll_at || !must_poll(host))
         return STATUS_OK;
     r->poll_at = now + rollback_interval(host->app);
+    r->state.waits = awaits_owner(host);
     status = rollback_poll(host->app, &r->state, &due, diag);
     if (!due)
         r->refusal = (struct diag){.status = STATUS_OK};
@@ -104,9 +116,13 @@ enum status host_rollback_step(struct host *host, struct diag *diag)
               r->state.requested != 0
                   ? "rolled back to this host's scripts, because the hosts "
                     "with later scripts have stopped"
+              : r->state.watches
+                  ? "rolled back to this host's scripts, because the later "
+                    "ones have had no host for deploy.abandon_after"
                   : "deployed this host's scripts again, because older ones "
                     "took over while it was silent");
     r->state.requested = 0;
+    r->state.watches = false;
     return STATUS_OK;
 }
 
@@ -121,6 +137,9 @@ const char *host_rollback_reason(const struct host *host)
 
     if (r->refusal.status != STATUS_OK)
         return r->refusal.message;
+    if (r->state.watches)
+        return OWNER_ABANDONED "; otherwise the hosts go back by themselves "
+                               "after deploy.abandon_after";
     return r->state.requested != 0
                ? "no host runs it with the scripts that were deployed last; "
                  "the older scripts take over "

@@ -26,7 +26,7 @@ enum status host_rollback_step(struct host *host, struct diag *diag) MUST_CHECK;
 void host_rollback_interrupt(struct host *host);
 
 /** Why a consumer without hosts is still stopped, or NULL if no rollback is
- * requested. */
+ * requested or will follow by itself. */
 const char *host_rollback_reason(const struct host *host);
 
 #endif

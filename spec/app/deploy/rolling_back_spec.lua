@@ -80,6 +80,64 @@ dialect.each(function(database)
       assert.matches("rolled back to this host's scripts", hosts.old:err())
     end)
 
+    describe("with deploy.abandon_after", function()
+      local function abandon_after(time) app:configure(CONFIG .. (", deploy = { abandon_after = %q }"):format(time)) end
+      local function status() return app:moontide(on("old", "status")).out end
+
+      it("ends a withdrawn canary on all old hosts, and keeps the missed events", function()
+        abandon_after "1s"
+        start("old", PAID)
+        start("second", PAID)
+        start("new", BOTH)
+        stop "new"
+        append("Refunded", "Paid")
+        await_seen("Paid", 8)
+        wait(function()
+          return (hosts.old:err() .. hosts.second:err()):find "rolled back .* no host for deploy.abandon_after"
+        end)
+        wait(function() return app:count "(SELECT DISTINCT instance_id FROM PARTITION_OWNERSHIP) AS owners" == 2 end)
+        start "new"
+        wait(function() return app:count "CONSUMER_UNDELIVERED_MESSAGES" == 8 end)
+        assert.same({ 8, 0 }, { seen "Paid", seen "Refunded" })
+      end)
+
+      if database.name ~= "sqlite" then return end
+
+      it("stays with the newer scripts while no consumer waits for them #slow", function()
+        abandon_after "1s"
+        start("old", PAID)
+        start("new", BOTH)
+        stop "new"
+        append "Paid"
+        await_seen("Paid", 8)
+        -- An unrelated host serves as a clock, because it goes back after a shorter silence.
+        local function other(script)
+          return (script:gsub('"c"', '"d"'):gsub("Paid", "Sent"):gsub("Refunded", "Lost"))
+        end
+        start("clock", other(PAID))
+        start("tick", other(BOTH))
+        stop "tick"
+        append "Lost"
+        await_log("clock", "rolled back")
+        assert.not_matches("rolled back", hosts.old:err())
+        append("Refunded", "Paid")
+        await_seen("Paid", 16)
+      end)
+
+      for time, remedy in pairs { none = "set deploy.abandon_after", ["1h"] = "after deploy.abandon_after" } do
+        it(("= %q names the setting in status, and waits for the canary #slow"):format(time), function()
+          abandon_after(time)
+          start("old", PAID)
+          start("new", BOTH)
+          stop "new"
+          append "Refunded"
+          wait(function() return status():find("listener 'c' has stopped: .*" .. remedy) end)
+          start "new"
+          await_seen("Refunded", 8)
+        end)
+      end
+    end)
+
     it("retries a listener that the newer scripts have halted #slow", function()
       local HALTS = 'on_error = "halt", retry = { attempts = 1 }'
       roll_out(listener("Paid = note", HALTS), listener("Paid = function() error 'bug' end", HALTS))

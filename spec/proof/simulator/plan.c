@@ -52,6 +52,9 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 /* These seeds, and every seventh one after them, roll a release back. */
 #define ROLLOUT_SEEDS_FIRST 107
 #define ROLLOUT_SEEDS_LAST  114
+/* These seeds, and every 23rd one after them, withdraw a canary. */
+#define CANARY_SEEDS_FIRST 115
+#define CANARY_SEEDS_LAST  117
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -120,6 +123,16 @@ static void plan_rollouts(struct plan *plan)
     plan->duration_us = 25 * CLOCK_SECOND;
     plan->requests = 80;
     plan->faults.kinds &= (1U << FAULT_KILL_BEFORE) - 1;
+}
+
+/* Three consecutive seeds have each kind of absence. */
+static void plan_withdrawal(struct plan *plan, uint64_t seed)
+{
+    plan_rollouts(plan);
+    plan->duration_us = 35 * CLOCK_SECOND;
+    plan->absence = (enum plan_absence)(PLAN_BRIEF_ABSENCE + seed % 3);
+    if (plan->absence == PLAN_FROZEN_OLD_HOST)
+        plan->workers[0] = 0; /* a supervisor would replace a frozen worker */
 }
 
 /* Sagas and extras save their checkpoints too rarely to release a stream. */
@@ -212,6 +225,9 @@ void plan_draw(struct plan *plan, uint64_t seed)
     plan->faults.thaws = chance_one_in(2);
     if (seed >= DEADLINE_SEEDS_FIRST && seed <= DEADLINE_SEEDS_LAST)
         plan_deadlines(plan);
+    else if (seed >= CANARY_SEEDS_FIRST &&
+             (seed <= CANARY_SEEDS_LAST || seed % 23 == 0))
+        plan_withdrawal(plan, seed);
     else if (seed >= ROLLOUT_SEEDS_FIRST &&
              (seed <= ROLLOUT_SEEDS_LAST || seed % 7 == 0))
         plan_rollouts(plan);
@@ -275,6 +291,9 @@ const struct settings *plan_settings(const struct plan *plan, int release)
     set_number("MOONTIDE_OUTBOX_BATCH", plan->batch, "");
     set_number("MOONTIDE_PARTITIONS", plan->partitions, "");
     set_number("MOONTIDE_LEASE_DURATION", PLAN_LEASE_US / 1000, "ms");
+    if (plan->absence != PLAN_NO_ABANDONING)
+        set_number("MOONTIDE_DEPLOY_ABANDON_AFTER", PLAN_ABANDON_US / 1000,
+                   "ms");
     (void)snprintf(path, sizeof(path), "%s/%d-%u/moontide.conf.lua",
                    plan->folder, release, plan->parts);
     (void)snprintf(url, sizeof(url), "sqlite:%s", plan->database);

@@ -13,6 +13,8 @@
 #define PLAN_WORKERS  2
 #define PLAN_RELEASES 3
 #define PLAN_LEASE_US (2 * CLOCK_SECOND)
+/* deploy.abandon_after, in the runs that withdraw a canary. */
+#define PLAN_ABANDON_US (3 * PLAN_LEASE_US)
 
 /** The optional files of app/handlers. Only the first two and the last can be
  * combined. */
@@ -26,6 +28,14 @@ enum plan_part {
     PLAN_CRASHES = 64,
     PLAN_ROLLOUTS = 128,
     PLAN_LETTERS = 256
+};
+
+/** What happens while a canary is absent for the first time. */
+enum plan_absence {
+    PLAN_NO_ABANDONING, /* deploy.abandon_after is off */
+    PLAN_BRIEF_ABSENCE,
+    PLAN_FULL_DISK,
+    PLAN_FROZEN_OLD_HOST
 };
 
 struct plan {
@@ -45,6 +55,7 @@ struct plan {
     bool groups;        /* the client also sends several commands at once */
     bool only_rebuilds; /* the operator has no other actions */
     unsigned parts;     /* enum plan_part */
+    enum plan_absence absence;
     struct fault_plan faults;
 };
 

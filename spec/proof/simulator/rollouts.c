@@ -2,6 +2,7 @@
 
 #include "chance.h"
 #include "observer.h"
+#include "refusal.h"
 #include "trace.h"
 
 #define POLL_US     (100 * MILLISECOND)
@@ -60,6 +61,38 @@ static void try_canary(struct node *old, struct node *canary)
     await_rules("canary: ");
 }
 
+/* The time in which the old host cannot write or run is no absence. */
+static void leave_and_return(struct node *old, struct node *canary)
+{
+    const int64_t outage = PLAN_ABANDON_US + PLAN_LEASE_US;
+
+    stop(canary, false);
+    task_sleep(PLAN_ABANDON_US / 2);
+    if (old->plan->absence == PLAN_FULL_DISK)
+        refusal_start(FAULT_DISK_FULL, outage);
+    if (old->plan->absence == PLAN_FROZEN_OLD_HOST)
+        task_freeze_process(old->workers[0]->process, outage);
+    if (old->plan->absence != PLAN_BRIEF_ABSENCE)
+        task_sleep(outage + 2 * PLAN_LEASE_US);
+    observer_require("absent: ");
+    restart(canary, 2);
+    await_rules("canary: ");
+}
+
+static void withdraw_canary(struct node *old, struct node *canary)
+{
+    leave_and_return(old, canary);
+    task_sleep(PLAN_ABANDON_US);
+    observer_require("absent: ");
+    stop(canary, chance_one_in(2));
+    task_sleep(PLAN_ABANDON_US);
+    await_rules("deployed: ");
+    trace_count("withdrawn canary");
+    restart(canary, 2);
+    restart(old, 2);
+    await_rules("returned: ");
+}
+
 static void roll_back(struct node *first, struct node *second)
 {
     restart(first, 1);
@@ -91,6 +124,10 @@ void rollouts_run(struct node *nodes)
     task_sleep(chance_below(PLAN_LEASE_US));
     restart(&nodes[1], 2);
     observer_record("INSERT INTO promises SELECT 'added', " END ", NULL");
+    if (nodes->plan->absence != PLAN_NO_ABANDONING) {
+        withdraw_canary(&nodes[0], &nodes[1]);
+        return;
+    }
     try_canary(&nodes[0], &nodes[1]);
     restart(&nodes[0], 2);
     roll_back(&nodes[first], &nodes[!first]);

@@ -2,10 +2,13 @@
  * A host that starts with older scripts beside newer hosts deploys nothing. It
  * stores a request for a rollback, and the hosts of its scripts poll here.
  *
- * Invariant: older scripts deploy themselves only if one of their hosts has
- * started since the newest release was deployed, and the newer hosts have been
+ * Invariant: older scripts deploy themselves only if the newer hosts have been
  * silent for lease.duration while this host could write. A failed poll restarts
- * the wait, because a database outage silences healthy hosts too.
+ * the wait, because a database outage silences healthy hosts too. Besides, one
+ * of their hosts must have started since the newest release was deployed, or
+ * the silence must have lasted deploy.abandon_after and a consumer must wait.
+ * The second case stores no request, which would outlast the newer hosts'
+ * return and turn their next restart into a rollback.
  *
  * Example: hosts A and B run release 1, and B is updated to release 2. If B
  * dies, no request exists, so a crash does not undo the upgrade. A can only
@@ -89,6 +92,39 @@ static enum status pursue(struct activations *known, struct rollback *r,
     return reserving_store(app, r->instance, diag);
 }
 
+static bool may_abandon(const struct activations *known)
+{
+    const struct release *release = &known->release;
+
+    return known->deployment->app->settings->deploy_abandon_after_us > 0 &&
+           known->state.writable && release_is_older(release) &&
+           release->deployed != release->number;
+}
+
+static enum status watch(struct activations *known, struct rollback *r,
+                         bool *due, struct diag *diag)
+{
+    struct application *app = known->deployment->app;
+    const int64_t elapsed = clock_monotonic() - r->polled_at;
+    struct later_hosts later;
+    enum status status = release_watch(&known->state, &known->release, diag);
+
+    if (status == STATUS_OK)
+        status = later_hosts_read(app, &known->state, &known->manifest,
+                                  &known->release, &later, diag);
+    if (status != STATUS_OK)
+        return status;
+    /* A newer host may have come and gone unseen. */
+    if (elapsed > running_hosts_timeout(app) ||
+        r->newest != known->release.newest)
+        r->polled_at = 0;
+    /* An interrupted rollback must end, even if no consumer waits any more. */
+    *due = count_silence(app, r, &later, elapsed) &&
+           r->silent_us >= app->settings->deploy_abandon_after_us &&
+           (r->waits || known->release.is_disturbed);
+    return STATUS_OK;
+}
+
 enum status rollback_poll(struct application *app, struct rollback *r,
                           bool *due, struct diag *diag)
 {
@@ -105,15 +141,20 @@ enum status rollback_poll(struct application *app, struct rollback *r,
     if (status == STATUS_OK && release_is_older(release) &&
         (release->is_requested || remembered)) {
         r->requested = release->newest;
+        r->watches = false;
         status = pursue(&known, r, due, diag);
     } else if (status == STATUS_OK) {
         *due = release_is_displaced(release) && known.state.writable;
+        r->watches = may_abandon(&known);
         status = end_request(&known, r, diag);
+        if (status == STATUS_OK && r->watches)
+            status = watch(&known, r, due, diag);
     }
     if (status == STATUS_OK)
         r->newest = release->newest;
-    r->polled_at = status == STATUS_OK && r->requested != 0 ? clock_monotonic()
-                                                            : 0;
+    r->polled_at = status == STATUS_OK && (r->requested != 0 || r->watches)
+                       ? clock_monotonic()
+                       : 0;
     activations_free(&known);
     return status;
 }

@@ -6,11 +6,14 @@
 
 #include "app/application.h"
 
-/** The caller sets the first three members, and zeroes the rest. */
+/** The caller sets the first three members, and zeroes the rest. It updates
+ * `waits` before each poll. */
 struct rollback {
     const char *instance;
     int64_t requested; /* the release that these scripts are to replace, or 0 */
     bool reserves;     /* this process has started after that release */
+    bool waits;        /* a consumer is stalled, because others own it */
+    bool watches;      /* it counts towards deploy.abandon_after */
     int64_t newest;    /* as of the last poll; see struct release */
     int64_t polled_at; /* monotonic; 0 restarts the wait */
     int64_t silent_us;

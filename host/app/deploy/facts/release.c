@@ -30,11 +30,12 @@
 #define KEPT 200       /* older scripts count as new */
 
 /* A row's name is the number of a newest release. Its key is the version of
- * scripts that are to replace it, BEGUN, or DEPLOYED for the number of those
- * that have. */
+ * scripts that are to replace it, BEGUN, WATCHED, or DEPLOYED for the number of
+ * those that have. */
 #define ROLLBACK_KIND "rollback"
 #define DEPLOYED      ""
 #define BEGUN         "begun"
+#define WATCHED       "watched"
 
 struct digits {
     char text[24];
@@ -133,6 +134,13 @@ enum status release_request(const struct state_table *state,
                                              digits_of(release->newest).text,
                                              script_version(script), "", diag)
                            : STATUS_OK;
+}
+
+enum status release_watch(const struct state_table *state,
+                          const struct release *release, struct diag *diag)
+{
+    return state_table_put(state, ROLLBACK_KIND,
+                           digits_of(release->newest).text, WATCHED, "", diag);
 }
 
 static enum status read_rollback(const struct state_table *state,

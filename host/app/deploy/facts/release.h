@@ -53,6 +53,12 @@ enum status release_request(const struct state_table *state,
                             const struct release *release,
                             struct diag *diag) MUST_CHECK;
 
+/** Writes a record that requests nothing. It shows that the database would
+ * accept the heartbeats of the newest release. */
+enum status release_watch(const struct state_table *state,
+                          const struct release *release,
+                          struct diag *diag) MUST_CHECK;
+
 /** The newest release that has declared the name, or 0. */
 int64_t release_of_name(const struct manifest *manifest, const char *name);
 

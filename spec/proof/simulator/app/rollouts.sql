@@ -38,6 +38,9 @@ SELECT consumer, n FROM owed WHERE consumer IN ('added', 'admitted')
   AND place <= (SELECT max(place) FROM rollout_ends)
 EXCEPT SELECT consumer, n FROM sightings;
 
+CREATE TEMP VIEW "absent: no rollback has begun" AS
+SELECT * FROM moontide_state WHERE kind = 'rollback' AND state_key IN ('', 'begun');
+
 CREATE TEMP VIEW "returned: each effect has happened, or is a dead letter" AS
 SELECT consumer, n FROM owed WHERE place <= (SELECT max(place) FROM rollout_ends) EXCEPT SELECT * FROM outcomes;
 
