@@ -131,6 +131,9 @@ static void plan_withdrawal(struct plan *plan, uint64_t seed)
     plan_rollouts(plan);
     plan->duration_us = 35 * CLOCK_SECOND;
     plan->absence = (enum plan_absence)(PLAN_BRIEF_ABSENCE + seed % 3);
+    /* A lost connection would restart the wait, and hide the outage's part. */
+    if (plan->absence != PLAN_BRIEF_ABSENCE)
+        plan->faults = (struct fault_plan){.odds = 0};
     if (plan->absence == PLAN_FROZEN_OLD_HOST)
         plan->workers[0] = 0; /* a supervisor would replace a frozen worker */
 }
