@@ -42,7 +42,8 @@ static void halted_remedy(const struct status_report *report,
             "event types; set renamed_from to continue the work of a removed "
             "one, or change start to \"now\" to skip existing events, or set "
             "renamed_from = false if the two are unrelated, or run "
-            "`moontide resume %s --accept` to run it as declared",
+            "`moontide resume %s --accept` to run it as declared; if it has "
+            "returned, `moontide plan` prints a seek that skips that work",
             consumer->name);
     else if (status_failure_is_halted_with(consumer, HALT_DECLARATION_CHANGED))
         status_declaration_halted(consumer, sentence);

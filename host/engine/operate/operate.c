@@ -7,6 +7,7 @@
 #include "engine/rows/dead_letter.h"
 #include "engine/rows/dropped_source.h"
 #include "engine/rows/former.h"
+#include "engine/rows/held_return.h"
 #include "engine/rows/hole.h"
 #include "engine/rows/lost_history.h"
 #include "engine/rows/missed_range.h"
@@ -306,11 +307,16 @@ static enum status accept_declaration(struct operation *op,
                                       struct diag *diag)
 {
     const struct fingerprint *fingerprint = declared_now(op);
+    struct state_table state;
     enum status status;
 
-    /* Another kind of consumer was halted as a likely rename. */
-    if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0)
-        return STATUS_OK;
+    /* Another kind of consumer was halted because it might repeat work. */
+    if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0) {
+        status = state_table_open(&state, op->env->db, op->env->names, diag);
+        return status == STATUS_OK
+                   ? held_return_end(&state, &op->row, NULL, diag)
+                   : status;
+    }
     if (fingerprint == NULL)
         return diag_set(
             diag, STATUS_REFUSED,
@@ -515,6 +521,8 @@ static enum status note_state(struct operation *op, const char *source,
         if (source == NULL || strcmp(source, ranges.source) == 0)
             status = missed_ranges_clear(&ranges, diag);
     }
+    if (status == STATUS_OK)
+        status = held_return_end(&state, &op->row, source, diag);
     return status == STATUS_OK && gone
                ? renewed_ids_clear(&state, &op->row, diag)
                : status;

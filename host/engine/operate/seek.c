@@ -3,6 +3,7 @@
 #include "engine/operate/operation.h"
 #include "engine/operate/table_readers.h"
 #include "engine/rows/checkpoint.h"
+#include "engine/rows/held_return.h"
 #include "engine/rows/hole.h"
 #include "engine/rows/missed_range.h"
 #include "engine/rows/renewed_ids.h"
@@ -22,6 +23,8 @@ struct seek {
     struct checkpoints counted, locked;
     int64_t lowest; /* of `counted` */
     struct halted_readers halted;
+    struct state_table state; /* open only for a halted consumer */
+    size_t holds;             /* if this source holds it: the sources that do */
 };
 
 static bool is_type(const struct seek *s, const char *type)
@@ -226,6 +229,23 @@ static enum status run(struct operation *op, const struct seek *s,
                             NULL, diag);
 }
 
+static enum status read_holds(struct operation *op, struct seek *s,
+                              struct diag *diag)
+{
+    struct held_return hold = {.count = 0};
+    enum status status = STATUS_OK;
+
+    if (op->row.halt_reason == HALT_DECLARATION_CHANGED)
+        status = state_table_open(&s->state, op->env->db, op->env->names, diag);
+    if (status == STATUS_OK)
+        status = held_return_read(&s->state, &op->row, &op->arena, &hold, diag);
+    s->holds = 0;
+    for (size_t i = 0; i < hold.count; i++)
+        if (strcmp(hold.sources[i].key, s->order->source) == 0)
+            s->holds = hold.count;
+    return status;
+}
+
 /* Completes the result from the consumer's row and undelivered messages. */
 static enum status judge(struct operation *op, struct seek *s,
                          struct diag *diag)
@@ -234,13 +254,17 @@ static enum status judge(struct operation *op, struct seek *s,
     const bool moves = s->lowest < s->order->position || goes_back(s);
     enum status status;
 
-    r->state = op->row.state;
     r->reason = op->row.halt_reason;
-    status = run(op, s, SQL_SEEK_UNDELIVERED_COUNT, 4, &r->undelivered, diag);
+    status = read_holds(op, s, diag);
+    r->state = s->holds == 1 && !s->order->dry_run ? CONSUMER_RUNNING
+                                                   : op->row.state;
+    if (status == STATUS_OK)
+        status = run(op, s, SQL_SEEK_UNDELIVERED_COUNT, 4, &r->undelivered,
+                     diag);
     r->changed = moves || r->undelivered > 0;
     r->incomplete = r->skipped > 0 || (r->changed && skips(s));
     r->new_ids = (is_restored(op, s) && goes_back(s)) || s->order->new_ids;
-    r->changed |= r->new_ids;
+    r->changed |= r->new_ids || s->holds > 0;
     return status;
 }
 
@@ -353,6 +377,19 @@ static enum status store_restore(struct operation *op, struct seek *s,
                : status;
 }
 
+/* A returning consumer runs once it has a position in each source. */
+static enum status release(struct operation *op, const struct seek *s,
+                           struct diag *diag)
+{
+    const enum status status = held_return_end(&s->state, &op->row,
+                                               s->order->source, diag);
+
+    return status == STATUS_OK && s->holds == 1
+               ? registry_set_state(op->env->db, &op->row, CONSUMER_RUNNING,
+                                    HALT_NONE, clock_now(op->env->clock), diag)
+               : status;
+}
+
 static enum status move(struct operation *op, void *arg, struct diag *diag)
 {
     struct seek *s = arg;
@@ -382,10 +419,12 @@ static enum status move(struct operation *op, void *arg, struct diag *diag)
         status = cut_holes(op, s, diag);
     if (status == STATUS_OK && r->new_ids)
         status = renew_ids(op, s, diag);
-    if (status != STATUS_OK || !(goes_back(s) || r->new_ids))
-        return status;
-    status = cut_missed(op, s, diag);
-    return status == STATUS_OK ? raise_epoch(op, diag) : status;
+    if (status == STATUS_OK && (goes_back(s) || r->new_ids)) {
+        status = cut_missed(op, s, diag);
+        if (status == STATUS_OK)
+            status = raise_epoch(op, diag);
+    }
+    return status == STATUS_OK && s->holds > 0 ? release(op, s, diag) : status;
 }
 
 enum status seek_run(const struct operate_env *env,

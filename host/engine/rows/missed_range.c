@@ -9,7 +9,8 @@
  * "AFTER UPTO", then each edge as "KEY COUNT POSITION...", then the type and
  * its exceptions as "LENGTH:TEXT". Aggregates may follow in that form, after
  * "=" (only these) or "^" (all others), and then "!ATTEMPTS SUSPECT_THROUGH".
- * A deferred range ends with "?".
+ * A deferred range continues with "?", and an ordinary one with "@REMOVED_AT",
+ * which 0.6.0 ignores.
  *
  * Moontide 0.5.0 shares the first kind, and knows only "AFTER UPTO". If it
  * deploys the handler, it drops the edges, and the range becomes inexact. It
@@ -29,7 +30,7 @@ static const char *name_of(const struct missed_ranges *all)
     return name;
 }
 
-static const char *key_of(const struct missed_range *r)
+const char *missed_range_key(const struct missed_range *r)
 {
     return r->phase == MISSED_CLOSED || r->narrowed ? r->id : r->type.data;
 }
@@ -92,6 +93,8 @@ static struct missed_range parse(const struct state_row *row, bool closed,
         r.suspect_through = strtoll(rest, &rest, 10);
     }
     r.deferred = *rest == '?';
+    if (rest[r.deferred] == '@')
+        r.removed_at = strtoll(rest + r.deferred + 1, NULL, 10);
     r.phase = closed ? MISSED_CLOSED : count > 0 ? MISSED_OPEN : MISSED_INEXACT;
     if (count > 0) {
         r.type = types[0];
@@ -166,8 +169,11 @@ enum status missed_range_put(const struct missed_ranges *all,
                       r->suspect_through);
     if (r->phase == MISSED_OPEN && r->deferred)
         buffer_append_char(&value, '?');
+    if (missed_range_is_ordinary(r))
+        buffer_printf(&value, "@%" PRId64, r->removed_at);
     status = state_table_put(all->state, closed ? KIND_CLOSED : KIND,
-                             name_of(all), key_of(r), value.data, diag);
+                             name_of(all), missed_range_key(r), value.data,
+                             diag);
     buffer_free(&value);
     return status;
 }
@@ -178,7 +184,12 @@ enum status missed_range_delete(const struct missed_ranges *all,
     const bool closed = r->phase == MISSED_CLOSED;
 
     return state_table_delete(all->state, closed ? KIND_CLOSED : KIND,
-                              name_of(all), key_of(r), diag);
+                              name_of(all), missed_range_key(r), diag);
+}
+
+bool missed_range_is_ordinary(const struct missed_range *r)
+{
+    return r->removed_at != 0;
 }
 
 bool missed_range_is_wildcard(const struct missed_range *r)
@@ -192,6 +203,21 @@ bool missed_range_covers(const struct missed_range *r, struct text type)
         if (text_equal(r->except[i], type))
             return false;
     return missed_range_is_wildcard(r) || text_equal(r->type, type);
+}
+
+bool missed_range_exclude(struct missed_range *r, struct text type,
+                          struct arena *arena)
+{
+    struct text *list;
+
+    if (text_equal(type, r->type) || !missed_range_covers(r, type))
+        return false;
+    list = arena_alloc(arena, (r->nexcept + 1) * sizeof(*list));
+    for (size_t i = 0; i < r->nexcept; i++)
+        list[i] = r->except[i];
+    list[r->nexcept++] = type;
+    r->except = list;
+    return true;
 }
 
 enum status missed_ranges_clear(struct missed_ranges *all, struct diag *diag)

@@ -1,7 +1,7 @@
 /*
  * Missed range -- the positions at which a consumer had no handler for an event
- * type because of a rollback. Ranges are rows of MOONTIDE_STATE. A writer holds
- * the lock of the consumer's checkpoint 0.
+ * type. Ranges are rows of MOONTIDE_STATE. A writer holds the lock
+ * of the consumer's checkpoint 0.
  *
  * Invariant: an event of the range's type and aggregates was missed if, and
  * only if, it lies after its partition's checkpoint when the handler left, and
@@ -33,10 +33,13 @@ struct missed_edge {
 
 struct missed_range {
     enum missed_phase phase;
-    /* The handler has stayed, but lost the aggregates. */
+    /* It is one of several ranges of its type, as when the handler has stayed
+     * but lost the aggregates. */
     bool narrowed;
     /* The rollback cannot run yet, so hosts with the handler may continue. */
     bool deferred;
+    /* When an ordinary deployment opened it, or 0 if a rollback did. */
+    int64_t removed_at;
     /* Of a closed or narrowed range. A type has only one other range. */
     const char *id;
     struct text type;          /* ends with NUL; may be "*" */
@@ -44,6 +47,8 @@ struct missed_range {
     size_t nexcept;
     struct aggregate_set aggregates; /* all, unless some have moved or stayed */
     int64_t after, upto; /* bound the events that have no dead letter yet */
+    /* While the range is open, `returned` is where another consumer has begun
+     * to handle the type, or has no partitions. */
     struct missed_edge left, returned;
     /* Batches that began at `after` and did not commit, and the last position
      * that such a batch has read. */
@@ -75,8 +80,18 @@ enum status missed_range_delete(const struct missed_ranges *all,
                                 const struct missed_range *range,
                                 struct diag *diag) MUST_CHECK;
 
+/** The key of its row among the closed ranges, or among the others. */
+const char *missed_range_key(const struct missed_range *range);
+
+bool missed_range_is_ordinary(const struct missed_range *range);
+
 bool missed_range_is_wildcard(const struct missed_range *range);
 bool missed_range_covers(const struct missed_range *range, struct text type);
+
+/** Leaves the type out of a range of "*". Returns whether that has changed the
+ * range. */
+bool missed_range_exclude(struct missed_range *range, struct text type,
+                          struct arena *arena);
 
 /** For a seek that raises the epoch: the consumer reads the events after the
  * position again. */

@@ -1,7 +1,7 @@
 /*
- * A rollback to older scripts can remove a handler while the checkpoints keep
- * moving. When the handler returns, the owner of partition 0 reads that range
- * again, and writes dead letters for all partitions.
+ * A deployment can remove a handler while the checkpoints keep moving. When the
+ * handler returns, the owner of partition 0 reads that range again, and writes
+ * dead letters for all partitions.
  *
  * Invariant: each batch of dead letters commits together with the shortened
  * range, so none is lost or written twice.
@@ -27,7 +27,7 @@
 #include "store/topic/events/archived_streams.h"
 #include "store/topic/previous_messages.h"
 
-#define CLASS "rollback"
+#define CLASS "rollback" /* also after an ordinary deployment */
 
 /* After this many unfinished attempts, an event gets keyless dead letters. */
 #define KEY_ATTEMPTS 2
@@ -200,7 +200,7 @@ static bool reads_range(const struct consumer *c,
                                         range->aggregates, read, arena));
 }
 
-/* After another rollback, a range waits: its events need the key function that
+/* After another removal, a range waits: its events need the key function that
  * comes with their handler. */
 static enum status find_range(struct letters *l, struct diag *diag)
 {
@@ -246,7 +246,7 @@ static enum status report(struct letters *l, struct diag *diag)
 
     if (c->batch.nentries > 0)
         log_write(c->env->log, LOG_WARN, &about,
-                  "the events of type '%s' that it missed during a rollback "
+                  "the events of type '%s' that it missed without a handler "
                   "are now dead letters; apply them with `moontide "
                   "dead-letters retry --consumer %s`",
                   l->range->type.data, c->name.name);
@@ -339,10 +339,10 @@ enum status missed_step(struct consumer *c, int64_t key, bool *worked,
     enum status status = state_table_open(&l.state, env->db, env->names, diag);
 
     failure_set(&l.certain, true, CLASS,
-                "the event was passed while a rollback had removed its "
+                "the event was passed while a deployment had removed its "
                 "handler; retry it to apply it out of order");
     failure_set(&l.doubtful, true, CLASS,
-                "the event may have been passed while a rollback had removed "
+                "the event may have been passed while a deployment had removed "
                 "its handler; the key function has changed since, so check "
                 "for its effect before you retry it");
     if (status == STATUS_OK && l.state.writable)
@@ -389,7 +389,7 @@ enum status missed_mark_rows(struct consumer *c, struct undelivered_row *rows,
         return STATUS_OK;
     failure = arena_alloc(&c->arena, sizeof(*failure));
     failure_set(failure, true, CLASS,
-                "a rollback has removed the event's handler; deploy the "
+                "a deployment has removed the event's handler; deploy the "
                 "handler again, and then retry the event");
     failure->dead_letter = true;
     status = state_table_open(&state, env->db, env->names, diag);

@@ -1,5 +1,5 @@
 /*
- * Missed -- turns the events that a consumer missed during a rollback into
+ * Missed -- turns the events that a consumer missed without a handler into
  * plain dead letters (engine/rows/missed_range.h).
  */
 #ifndef HOST_ENGINE_STEP_MISSED_H
@@ -15,7 +15,7 @@ bool missed_is_due(const struct consumer *consumer);
 enum status missed_step(struct consumer *consumer, int64_t key, bool *worked,
                         struct diag *diag) MUST_CHECK;
 
-/** In a batch of retries: gives `damage` to each row whose handler a rollback
+/** In a batch of retries: gives `damage` to each row whose handler a deployment
  * has removed, so that it becomes a dead letter. */
 enum status missed_mark_rows(struct consumer *consumer,
                              struct undelivered_row *rows, size_t count,

@@ -169,6 +169,7 @@ enum status cli_worker(struct cli *cli, struct diag *diag);
 enum status cli_http(struct cli *cli, struct diag *diag);
 enum status cli_load(struct cli *cli, struct diag *diag);
 enum status cli_reload(struct cli *cli, struct diag *diag);
+enum status cli_discard_missed(struct cli *cli, struct diag *diag);
 enum status cli_seek(struct cli *cli, struct diag *diag);
 enum status cli_unsubscribe(struct cli *cli, struct diag *diag);
 enum status cli_test(struct cli *cli, struct diag *diag);

@@ -489,6 +489,17 @@ const struct cli_subcommand cli_subcommands[] = {
      .max_args = 2,
      .ops = "consumers.seek",
      .run = cli_seek},
+    {.name = "discard-missed",
+     .arguments = "CONSUMER",
+     .doc = "forget the events that a consumer has passed without a handler",
+     .details = "Those events otherwise become dead letters when the handler "
+                "returns. Run it before that deployment, because existing dead "
+                "letters stay.",
+     .options = no_options,
+     .min_args = 1,
+     .max_args = 1,
+     .ops = "consumers.discard-missed",
+     .run = cli_discard_missed},
     {.name = "diff",
      .arguments = "PROJECTION",
      .doc = "show how the scripts on disk would change a projection",

@@ -214,11 +214,16 @@ dialect.each(function(database)
       assert.matches("has passed events of type 'B'.*1101 and 1108", app:ok "plan")
     end)
 
-    it("do not include those of a handler that a new release removed", function()
+    it("are recorded whatever deploy.keep_missed says, unlike those of a new release", function()
+      app:configure "partitions = 4, deploy = { keep_missed = 0 }"
       run(NEW, OLD)
       append "B"
       run(OLD, 'listener "ABC"')
       assert.equal(0, app:count(LETTERS))
+      run(OLD)
+      append "B"
+      run(OLD, 'listener "ABC"')
+      assert.equal(8, app:count(LETTERS))
     end)
 
     it("do not hide the types that a new release drops", function()

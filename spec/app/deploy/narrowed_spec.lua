@@ -56,6 +56,7 @@ dialect.each(function(database)
       local none = on("x", "B", "order")
       deploy(none, ONE, TWO, ALL)
       for _, release in ipairs { TWO, ONE, none, ONE } do t:apply(release, EVENTS) end
+      t.app:ok("discard-missed", "x", "--type", "B") -- its handler does not return
       assert_recovered(ALL, 64)
     end)
 
@@ -107,7 +108,8 @@ dialect.each(function(database)
       assert_recovered(ALL, 16)
     end)
 
-    it("differs from a new release with fewer aggregates #slow", function()
+    it("differs from a new release with fewer aggregates, if deploy.keep_missed is 0 #slow", function()
+      t.app:configure "partitions = 4, deploy = { keep_missed = 0 }"
       t:run(ALL)
       t:apply(ONE, EVENTS)
       t:run(TWO)

@@ -8,6 +8,9 @@ local process = require "spec.support.process"
 local CONFIG = 'partitions = 4, reload = { watch = false }, poll = { max_interval = "20ms" }, '
   .. 'lease = { duration = "3s", heartbeat = "200ms", rebalance = "200ms" }'
 
+-- Without a record of the passed events, a listener waits for a restarted old host.
+local UNRECORDED = CONFIG .. ", deploy = { keep_missed = 0 }"
+
 local PRELUDE = [[local m = require "moontide"
   local function note(e, ctx) ctx:execute("INSERT INTO seen VALUES (?, ?)", e.key, e.type) end
 ]]
@@ -199,6 +202,7 @@ dialect.each(function(database)
       end },
     } do
       it("keeps the events of a restored handler " .. case[1], function()
+        app:configure(UNRECORDED)
         roll_out(BOTH, PAID)
         start "old"
         append("Refunded", "Paid")
@@ -209,8 +213,31 @@ dialect.each(function(database)
       end)
     end
 
+    local function await_letters(count)
+      wait(function() return app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'DEAD_LETTER'" == count end)
+    end
+
+    it("lets a listener continue beside a restarted old host, and makes dead letters of what it has passed", function()
+      roll_out(BOTH, PAID)
+      start "old"
+      append("Refunded", "Paid")
+      await_seen("Paid", 8)
+      stop "new"
+      await_letters(8)
+      assert.equal(0, seen "Refunded")
+    end)
+
+    it("lets a listener with another key function wait for that host #slow", function()
+      roll_out(BOTH, listener("Paid = note", "key = function(e) return 'other' .. e.key end"))
+      start "old"
+      append("Refunded", "Paid")
+      await_log("new", "waits before position 1,")
+      stop "new"
+      await_seen("Refunded", 8)
+    end)
+
     it("keeps those events after the newer host has restarted #slow", function()
-      app:configure((CONFIG:gsub('"3s"', '"60s"')))
+      app:configure((UNRECORDED:gsub('"3s"', '"60s"')))
       roll_out(BOTH, PAID)
       start "old"
       stop "new"
@@ -245,6 +272,7 @@ dialect.each(function(database)
     end
 
     it("reserves a type that has moved for only some aggregates", function()
+      app:configure(UNRECORDED)
       roll_out(BOTH, with_taker 'aggregates = { "invoice" }')
       start "old"
       append("Refunded", "Paid")
@@ -268,6 +296,7 @@ dialect.each(function(database)
     end)
 
     it("is named by status as the cause of such a wait #slow", function()
+      app:configure(UNRECORDED)
       roll_out(BOTH, PAID)
       start "old"
       append("Refunded", "Paid")

@@ -183,6 +183,8 @@ dialect.only("sqlite", function(database)
       assert.not_matches("production", dev.host:out())
       assert.same({}, dev:json("status").problems)
       assert.equal(1, dev:json("sagas").total)
+      edit(handler, "--more")
+      assert.is_false(dev:json("discard-missed", "waits").changed)
       dev:stop()
     end)
 

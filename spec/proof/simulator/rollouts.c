@@ -96,12 +96,10 @@ static void withdraw_canary(struct node *old, struct node *canary)
 static void roll_back(struct node *first, struct node *second)
 {
     restart(first, 1);
-    observer_record("INSERT INTO promises SELECT 'removed', " END ", NULL");
     task_sleep(chance_below(PLAN_LEASE_US));
     /* A host that is only cut off returns, and must be rolled back again. */
     if (second->nworkers == 0) {
         trace_count("newer host cut off");
-        observer_record("DELETE FROM promises WHERE consumer = 'removed'");
         task_freeze_process(second->workers[0]->process,
                             2 * PLAN_LEASE_US +
                                 chance_below(2 * PLAN_LEASE_US));
@@ -111,8 +109,8 @@ static void roll_back(struct node *first, struct node *second)
     }
     stop(second, chance_one_in(2));
     task_sleep(PLAN_LEASE_US);
-    observer_record("UPDATE promises SET upto = " END
-                    " WHERE consumer = 'removed'");
+    /* That includes the events from before the rollback. */
+    observer_record("INSERT INTO promises SELECT 'removed', 0, " END);
     await_rules("deployed: ");
     trace_count("rolling rollback");
 }

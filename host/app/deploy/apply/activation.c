@@ -32,6 +32,7 @@
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/step_order.h"
 #include "app/deploy/facts/type_change.h"
+#include "app/deploy/plan/stored_moves.h"
 #include "app/rebuild/side_by_side.h"
 #include "engine/rows/checkpoint.h"
 #include "engine/rows/reservation.h"
@@ -387,13 +388,11 @@ enum status activations_apply(struct activations *all, struct diag *diag)
 enum status activations_find_moves(struct activations *all, struct moves *moves,
                                    struct diag *diag)
 {
-    *moves = (struct moves){.app = all->deployment->app,
-                            .script = all->deployment->script,
-                            .state = &all->state,
-                            .manifest = &all->manifest,
+    *moves = (struct moves){.manifest = &all->manifest,
                             .arena = &all->arena,
                             .release = all->release};
-    return moves_find(moves, diag);
+    return stored_moves_find(all->deployment->app, all->deployment->script,
+                             &all->state, moves, diag);
 }
 
 enum status activations_lock_moves(struct activations *all, struct moves *m,
@@ -405,7 +404,8 @@ enum status activations_lock_moves(struct activations *all, struct moves *m,
         const struct party *p = i % 2 ? m->list[i / 2].to : m->list[i / 2].from;
 
         if (p->row.exists)
-            status = checkpoint_lock_all(m->app->db, p->row.id, diag);
+            status = checkpoint_lock_all(all->deployment->app->db, p->row.id,
+                                         diag);
     }
     if (status != STATUS_OK || m->count == 0)
         return status;

@@ -21,6 +21,7 @@
 #include "app/deploy/apply/activation.h"
 #include "app/deploy/apply/missed_record.h"
 #include "app/deploy/facts/deployed_host.h"
+#include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
 
@@ -143,6 +144,24 @@ static enum status scan_ahead(const struct activation *likely,
     return status;
 }
 
+/* Later scripts may drop a handler again that older ones had brought back. */
+static enum status activate(struct activations *all, struct diag *diag)
+{
+    const struct activation *activation = all->list;
+    struct moves moves;
+    enum status status = activations_find_moves(all, &moves, diag);
+
+    if (status == STATUS_OK && activation->awaited.count == 0 &&
+        activation->former.known &&
+        !dropped_types_by_rollback(&all->release, &activation->former,
+                                   activation->declaration))
+        status = missed_record_open(all, &moves, diag);
+    if (status == STATUS_OK)
+        status = activations_apply(all, diag);
+    return status == STATUS_OK ? missed_record_close(all, &moves, diag)
+                               : status;
+}
+
 static enum status adopt(const struct deployment *deployment,
                          const struct activation *likely, bool abandoned,
                          enum outcome *outcome, struct diag *diag)
@@ -164,9 +183,7 @@ static enum status adopt(const struct deployment *deployment,
         !activation->lacks_step &&
         owner_equal(&activation->former.owner, seen) &&
         fits(&all, activation, abandoned)) {
-        status = activations_apply(&all, diag);
-        if (status == STATUS_OK)
-            status = missed_record_close(&all, NULL, diag);
+        status = activate(&all, diag);
         if (status == STATUS_OK)
             status = db_commit(db, NULL, diag);
         if (status == STATUS_OK)

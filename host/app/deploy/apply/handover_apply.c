@@ -16,15 +16,16 @@
 #include "app/deploy/apply/handover_apply.h"
 
 #include "app/deploy/apply/transfer.h"
-#include "app/deploy/facts/type_change.h"
 #include "app/deploy/plan/handover_finding.h"
+#include "app/deploy/plan/left_types.h"
+#include "app/deploy/plan/repeats.h"
 #include "sql_statements.h"
 
 /* All partitions go to the lowest target first, which may move them back. */
 static enum status seek(const struct deployment *deployment,
                         const struct taker *t, size_t index, struct diag *diag)
 {
-    struct application *app = t->moves->app;
+    struct application *app = deployment->app;
     const char *source = t->party->d->sources[index];
     const struct checkpoints to = {app->settings->partitions,
                                    t->targets[index]};
@@ -105,119 +106,50 @@ static enum status hand_over(const struct deployment *deployment,
                : status;
 }
 
-static bool handles(const struct party *p, struct text type)
-{
-    return p->d != NULL && type_change_handles(p->d, type);
-}
-
-static enum status describe_giver(const struct moves *m, const struct party *p,
-                                  struct left_type *left, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; i < p->former.scope.naggregates; i++)
-        left_type_add(&left->aggregates, p->former.scope.aggregates[i],
-                      m->arena);
-    for (size_t i = 0;
-         status == STATUS_OK && p->d != NULL && i < p->d->nsources; i++) {
-        struct progress s = {.app = m->app, .d = declaration_source(p->d, i)};
-
-        status = progress_read(&s, p->row.id, m->arena, diag);
-        left_type_add_checkpoints(left, s.d->source, &s.checkpoints, m->arena);
-    }
-    return status;
-}
-
-/* Whether a removed giver has read all events of the type, so that a later
- * taker begins exactly where it stopped. */
-static enum status check_no_gap(const struct moves *m, const struct move *move,
-                                bool *no_gap, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    *no_gap = move->from->d == NULL;
-    for (size_t i = 0;
-         status == STATUS_OK && *no_gap && i < move->to->d->nsources; i++) {
-        const struct declaration *d = declaration_source(move->to->d, i);
-        const struct aggregate_set moved = moves_aggregates(m, move, d->source);
-        struct progress s = {.app = m->app,
-                             .d = d,
-                             .own_key = move->from->former.own_key,
-                             .aggregates = &moved};
-        int64_t next;
-
-        status = progress_read(&s, move->from->row.id, m->arena, diag);
-        if (status != STATUS_OK || !s.subscribed)
-            continue;
-        status = progress_find_unread(&s, move->type, s.mark.end, &next, diag);
-        *no_gap = progress_can_search(d->source) && next > s.mark.end;
-    }
-    return status;
-}
-
-static enum status record_type(const struct moves *m,
-                               const struct taker *takers,
-                               const struct party *giver, struct text type,
-                               const struct left_type *earlier,
-                               struct diag *diag)
-{
-    struct left_type left = {.consumer_id = giver->row.id,
-                             .type = text_of(arena_string(m->arena, type)),
-                             .taker = ""};
-    enum status status = STATUS_OK;
-
-    if (earlier != NULL) {
-        left.aggregates = earlier->aggregates;
-        left.positions = earlier->positions;
-    } else {
-        status = describe_giver(m, giver, &left, diag);
-    }
-    for (size_t i = 0; status == STATUS_OK && i < m->count; i++) {
-        const struct move *move = &m->list[i];
-        bool no_gap = true;
-
-        if (move->from != giver || move->doubtful ||
-            !text_equal(move->type, type))
-            continue;
-        left.taker = move->to->d->name;
-        if (earlier != NULL && strcmp(earlier->taker, left.taker) != 0)
-            status = check_no_gap(m, move, &no_gap, diag);
-        /* A taker that replays, or begins after a gap, continues no work. */
-        if (takers[move->to - m->parties].obstacle != OBSTACLE_REPEATS &&
-            no_gap)
-            left_type_add(&left.heirs, text_of(left.taker), m->arena);
-    }
-    return status == STATUS_OK ? left_type_put(m->state, &left, diag) : status;
-}
-
-/* Stores the types that leave or return. */
-static enum status record(const struct moves *m, const struct taker *takers,
+static enum status record(const struct state_table *state,
+                          const struct moves *m, const struct taker *takers,
                           struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    struct left_actions all = {.count = 0};
+    enum status status = left_types_decide(m, takers, &all, diag);
 
-    if (!m->state->writable)
-        return STATUS_OK;
-    for (size_t i = 0; i < m->nparties; i++) {
-        const struct party *p = &m->parties[i];
-
-        for (size_t r = 0; status == STATUS_OK && r < m->nleft; r++)
-            if (strcmp(m->left[r].consumer_id, p->row.id) == 0 &&
-                handles(p, m->left[r].type))
-                status = left_type_delete(m->state, &m->left[r], diag);
-        for (size_t t = 0; status == STATUS_OK && t < p->former.ntypes; t++)
-            if (p->is_ours && moves_leaves(m, p, p->former.types[t]))
-                status = record_type(m, takers, p, p->former.types[t], NULL,
-                                     diag);
-    }
-    for (size_t i = 0; status == STATUS_OK && i < m->count; i++) {
-        const struct move *move = &m->list[i];
-
-        if (!move->doubtful && !handles(move->from, move->type))
-            status = record_type(m, takers, move->from, move->type,
-                                 move->earlier, diag);
-    }
+    for (size_t i = 0; status == STATUS_OK && i < all.count; i++)
+        status = all.list[i].deletes
+                     ? left_type_delete(state, &all.list[i].row, diag)
+                     : left_type_put(state, &all.list[i].row, diag);
     return status;
+}
+
+/* Holds a returning consumer, or releases one that now denies moves. */
+static enum status hold_returning(const struct activations *all,
+                                  const struct moves *m, const struct party *p,
+                                  struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    const int64_t now = clock_now(&app->clock);
+    struct repeats repeats;
+    bool changed = false;
+    enum status status = repeats_find(m, p, &repeats, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < repeats.count; i++) {
+        const struct repeat *r = &repeats.list[i];
+
+        if (r->holds)
+            status = held_return_begin(&all->state, &p->row, r->source, r->upto,
+                                       now, diag);
+        changed |= r->holds;
+    }
+    if (status == STATUS_OK && p->hold.count > 0 && p->d != NULL &&
+        p->d->denies_moves) {
+        changed = true;
+        status = held_return_end(&all->state, &p->row, NULL, diag);
+        if (status == STATUS_OK)
+            status = registry_set_state(app->db, &p->row, CONSUMER_RUNNING,
+                                        HALT_NONE, now, diag);
+    }
+    return status == STATUS_OK && changed
+               ? deployment_fence(all->deployment, &p->name, true, diag)
+               : status;
 }
 
 enum status handover_apply(const struct activations *activations,
@@ -236,8 +168,10 @@ enum status handover_apply(const struct activations *activations,
                 handover_object_to_waiting(
                     &takers[i], activations->list[c].declaration->name);
     }
-    if (status == STATUS_OK)
-        status = record(m, takers, diag);
+    if (status == STATUS_OK && activations->state.writable)
+        status = record(&activations->state, m, takers, diag);
+    for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
+        status = hold_returning(activations, m, &m->parties[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
         status = hand_over(activations->deployment, &takers[i], diag);
     /* Several takers may need the same undelivered messages. */

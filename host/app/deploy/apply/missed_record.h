@@ -1,7 +1,6 @@
 /*
- * Missed record -- opens a range (engine/rows/missed_range.h) when a rollback
- * drops an event type, and closes it when a handler returns. It runs in the
- * activation's transaction.
+ * Missed record -- applies app/deploy/plan/missed_rules.h to the stored ranges,
+ * in the activation's transaction.
  */
 #ifndef HOST_APP_DEPLOY_APPLY_MISSED_RECORD_H
 #define HOST_APP_DEPLOY_APPLY_MISSED_RECORD_H
@@ -13,7 +12,8 @@ enum status missed_record_open(struct activations *all,
                                const struct moves *moves,
                                struct diag *diag) MUST_CHECK;
 
-/** Call it when the checkpoints are final. An adoption has no `moves`. */
+/** Call it when the checkpoints are final. Ranges follow the moves only if the
+ * activations are `whole`. */
 enum status missed_record_close(struct activations *all,
                                 const struct moves *moves,
                                 struct diag *diag) MUST_CHECK;

@@ -22,7 +22,8 @@ static void log_warnings(const struct plan *plan)
          f != NULL && f < plan->findings + plan->count; f++)
         if ((plan_verdict(f->change, PLAN_START) == VERDICT_WARN &&
              f->change != CHANGE_SOURCE_WARNING) ||
-            f->change == CHANGE_LIKELY_RENAME || f->change == CHANGE_UNEVEN)
+            f->change == CHANGE_LIKELY_RENAME || f->change == CHANGE_REPEATS ||
+            f->change == CHANGE_UNEVEN)
             log_write(&plan->app->log, LOG_WARN,
                       &(struct log_about){.consumer = f->name, .every = true},
                       "%s", f->message);

@@ -8,12 +8,16 @@
  * a fence of all leases. The owner therefore commits no further batch before it
  * has read the reservation.
  *
- * Example: release 2 has removed Refunded from `mail`, which is at 100. A host
- * of release 1 starts, and reserves Refunded after 100. Release 2 stops before
- * the refund at 105, which it would otherwise pass, and release 1 applies it
- * after the rollback. If release 2 had moved the handler to `billing`, the type
- * would not be reserved, because `billing` applies those events. If `billing`
- * had taken only some aggregates or sources, the whole type would be reserved.
+ * Example: release 2 has removed Refunded from the saga `order`, which is at
+ * 100. A host of release 1 starts, and reserves Refunded after 100. Release 2
+ * stops before the refund at 105, which it would otherwise pass, and release 1
+ * applies it after the rollback. If release 2 had moved the handler to
+ * `billing`, the type would not be reserved, because `billing` applies those
+ * events. If `billing` had taken only some aggregates or sources, the whole
+ * type would be reserved.
+ *
+ * A listener or route with an unchanged key has no deadlines to protect. It
+ * does not wait if a range turns the passed events into dead letters.
  */
 #include "app/deploy/apply/reserving.h"
 
@@ -21,6 +25,7 @@
 #include "app/deploy/facts/key_change.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
+#include "app/deploy/plan/missed_rules.h"
 #include "engine/partition/instance.h"
 #include "engine/rows/reservation.h"
 #include "sql_statements.h"
@@ -100,15 +105,52 @@ static enum status will_continue(struct survey *survey, const struct subject *s,
     return status;
 }
 
-static bool is_fully_moved(const struct moves *m, const struct declaration *d,
-                           struct text type)
+/* Leaves out the aggregates whose missed events would become dead letters. */
+static enum status subtract_recorded(struct survey *survey,
+                                     const struct subject *s,
+                                     const char *source, struct text type,
+                                     struct aggregate_set *rest,
+                                     struct diag *diag)
 {
-    for (size_t i = 0; i < d->nsources; i++)
-        if (!aggregate_set_is_empty(aggregate_set_both(
-                scope_declared(d, d->sources[i]),
-                moves_unmoved(m, d, type, d->sources[i]), m->arena)))
-            return false;
-    return true;
+    const struct moves *m = &survey->moves;
+    struct consumer_row row;
+    struct missed_ranges ranges = {&survey->known.state, &row, source,
+                                   .arena = m->arena};
+    enum status status = registry_read(s->change.app->db, &s->name, &row, diag);
+
+    if (status == STATUS_OK)
+        status = missed_ranges_read(&ranges, false, diag);
+    for (size_t i = 0; i < ranges.count; i++) {
+        const struct missed_range *r = &ranges.list[i];
+
+        if (missed_range_is_ordinary(r) && r->phase == MISSED_OPEN &&
+            missed_range_covers(r, type) && !missed_rules_is_expired(m, r))
+            *rest = aggregate_set_minus(*rest, r->aggregates, m->arena);
+    }
+    return status;
+}
+
+static enum status must_reserve(struct survey *survey, const struct subject *s,
+                                struct text type, bool *must, struct diag *diag)
+{
+    const struct moves *m = &survey->moves;
+    const struct declaration *d = s->change.declaration;
+    const bool may_pass = !s->rekeys && (d->kind == DECLARATION_LISTENER ||
+                                         d->kind == DECLARATION_ROUTE);
+    enum status status = STATUS_OK;
+
+    *must = false;
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
+        struct aggregate_set rest = aggregate_set_both(
+            scope_declared(d, d->sources[i]),
+            moves_unmoved(m, d, type, d->sources[i]), m->arena);
+
+        if (may_pass)
+            status = subtract_recorded(survey, s, d->sources[i], type, &rest,
+                                       diag);
+        *must |= !aggregate_set_is_empty(rest);
+    }
+    return status;
 }
 
 static enum status choose_types(struct survey *survey, const struct subject *s,
@@ -125,9 +167,14 @@ static enum status choose_types(struct survey *survey, const struct subject *s,
     *chosen = (struct owner_awaited){.types = types, .after = added.after};
     if (status == STATUS_OK && added.count > 0)
         status = will_continue(survey, s, &change, &continues, diag);
-    for (size_t i = 0; continues && i < added.count; i++)
-        if (!is_fully_moved(&survey->moves, change.declaration, added.types[i]))
+    for (size_t i = 0; status == STATUS_OK && continues && i < added.count;
+         i++) {
+        bool must;
+
+        status = must_reserve(survey, s, added.types[i], &must, diag);
+        if (must)
             types[chosen->count++] = added.types[i];
+    }
     return status;
 }
 

@@ -227,7 +227,7 @@ static bool is_moved(const struct taker *t, const struct handover *h,
     struct move move = *h->move;
 
     move.type = m->type;
-    return handover_covers(h, m) &&
+    return progress_covers(&h->from, h->move->type, m) &&
            (text_equal(h->move->type, m->type) ||
             aggregate_set_has(
                 moves_aggregates(t->moves, &move, h->from.d->source),
@@ -446,7 +446,7 @@ enum status transfer_events(struct script *script, const struct taker *t,
                             const struct handover *h, const char *consumer_id,
                             struct diag *diag)
 {
-    struct application *app = t->moves->app;
+    struct application *app = h->from.app;
     struct transfer x = {
         .app = app,
         .script = script,
@@ -483,7 +483,7 @@ enum status transfer_events(struct script *script, const struct taker *t,
 static enum status delete_rows(const struct taker *t, const struct handover *h,
                                struct diag *diag)
 {
-    struct application *app = t->moves->app;
+    struct application *app = h->from.app;
     struct arena arena = ARENA_EMPTY;
     struct undelivered_recorded *rows;
     size_t count;

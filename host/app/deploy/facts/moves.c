@@ -3,7 +3,17 @@
  * comparing each listener, saga and route (a party) with its last deployment.
  * Each type that one party (the giver) loses is offered to the others (the
  * takers). The types that earlier deployments dropped come from left_type.h.
- * `renamed_from = false` on either side denies a move.
+ * Nothing is written here. The first matching row decides:
+ *
+ *   giver and taker                                the type
+ *   either has `renamed_from = false`              does not move
+ *   the taker had handed it to the giver           moves back
+ *   the taker returns, and had handed it           does not move
+ *   to a third consumer
+ *   the giver is paused and removed, except        does not move
+ *   in a rollback or for a taker that replays
+ *   the giver loses it in this deployment          moves with its backlog
+ *   the giver has lost it earlier                  moves without one
  *
  * Invariant: a move covers only events that the giver read and no longer reads,
  * and that the taker reads and did not read.
@@ -18,10 +28,7 @@
  */
 #include "app/deploy/facts/moves.h"
 
-#include "app/deploy/facts/progress.h"
-#include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
-#include "sql_statements.h"
 
 static const struct left_type *row_of(const struct moves *m,
                                       const struct party *p, struct text type)
@@ -56,24 +63,13 @@ static struct party *find_taker(const struct moves *m,
     return NULL;
 }
 
-static struct party *add_party(struct moves *m, const char *type,
-                               const char *name)
+struct party *moves_add_party(struct moves *m, const char *type,
+                              const char *name)
 {
     m->parties = arena_grow(m->arena, m->parties, m->nparties,
                             sizeof(*m->parties));
     m->parties[m->nparties] = (struct party){.name = {type, name}};
     return &m->parties[m->nparties++];
-}
-
-static enum status take_party(void *arg, struct db_rows *row, struct diag *diag)
-{
-    struct moves *m = arg;
-    const char *type = arena_string(m->arena, db_get_text(row, 1));
-
-    (void)diag;
-    if (strcmp(type, CONSUMER_TYPE_PROJECTION) != 0)
-        add_party(m, type, arena_string(m->arena, db_get_text(row, 2)));
-    return STATUS_OK;
 }
 
 static bool is_named(const struct party *p, const struct declaration *d,
@@ -91,7 +87,7 @@ bool moves_is_held(const struct consumer_row *row)
 
 static bool is_held(const struct party *p)
 {
-    return moves_is_held(&p->row);
+    return moves_is_held(&p->row) && p->hold.count == 0;
 }
 
 static void declare(struct moves *m, const struct declaration *d)
@@ -107,7 +103,7 @@ static void declare(struct moves *m, const struct declaration *d)
                          n == 0 ? d->name : d->renamed_from[n - 1].data))
                 p = &m->parties[i];
     if (p == NULL)
-        p = add_party(m, declaration_consumer_type(d), d->name);
+        p = moves_add_party(m, declaration_consumer_type(d), d->name);
     p->d = d;
     /* A change to start = "now" is a remedy for the halt. */
     p->is_new = !p->row.exists || (is_held(p) && (!p->former.known ||
@@ -116,14 +112,11 @@ static void declare(struct moves *m, const struct declaration *d)
 
 static bool is_ours(const struct moves *m, const struct party *p)
 {
-    size_t count;
-    const struct declaration *running = script_declarations(m->app->script,
-                                                            &count);
     const int64_t release = release_of_name(m->manifest, p->name.name);
     bool ours = p->d != NULL || (release > 0 && release == m->release.newest);
 
-    for (size_t i = 0; i < count; i++)
-        ours |= is_named(p, &running[i], running[i].name);
+    for (size_t i = 0; i < m->nrunning; i++)
+        ours |= is_named(p, &m->running[i], m->running[i].name);
     for (size_t i = 0; !ours && i < m->nparties; i++)
         for (size_t r = 0; m->parties[i].d != NULL && r < m->nleft; r++)
             ours |= strcmp(m->left[r].consumer_id, m->parties[i].row.id) == 0 &&
@@ -150,6 +143,15 @@ bool moves_leaves(const struct moves *m, const struct party *p,
 
     return !handles(p, type) && !is_held(p) &&
            (row == NULL || (p->d != NULL && *row->taker == '\0'));
+}
+
+bool moves_was_taken(const struct moves *m, const struct party *p,
+                     struct text type)
+{
+    const struct left_type *row = row_of(m, p, type);
+
+    return p->former.owner.role == OWNER_RETIRED && row != NULL &&
+           *row->taker != '\0';
 }
 
 static struct aggregate_set in_source(const struct text *names, size_t count,
@@ -263,11 +265,11 @@ static enum status add_move(struct moves *m, struct move move,
     if (!handles(to, move.type) || !has_evidence(m, &move))
         return STATUS_OK;
     for (size_t i = 0; status == STATUS_OK && i < to->d->nsources; i++) {
-        struct progress from = {.app = m->app,
-                                .d = declaration_source(to->d, i)};
+        struct progress from = {.d = declaration_source(to->d, i)};
 
         if (!aggregate_set_is_empty(moves_aggregates(m, &move, from.d->source)))
-            status = progress_read(&from, move.from->row.id, m->arena, diag);
+            status = m->facts.read(m->facts.self, &from, move.from->row.id,
+                                   diag);
         shared |= from.subscribed;
     }
     if (!shared)
@@ -348,19 +350,15 @@ static bool loses_aggregates(const struct moves *m, const struct party *p,
 static enum status find_from(struct moves *m, struct party *p,
                              struct diag *diag)
 {
-    size_t count;
-    const struct declaration *list = script_declarations(m->script, &count);
     const char *file = manifest_get(m->manifest, p->name.name, MANIFEST_SCRIPT);
-    struct runners runners = {.any = false};
     struct move move = {.from = p};
     enum status status = STATUS_OK;
 
     if (p->d == NULL)
-        status = runners_add(m->app, &p->name, &runners, diag);
-    p->runs = runners.any;
+        status = m->facts.runs(m->facts.self, &p->name, &p->runs, diag);
     p->is_ours = is_ours(m, p);
-    for (size_t i = 0; file != NULL && i < count; i++)
-        p->alike |= strcmp(list[i].file, file) == 0;
+    for (size_t i = 0; file != NULL && i < m->ndeclared; i++)
+        p->alike |= strcmp(m->declared[i].file, file) == 0;
     /* Scripts without any deployed name may be a release, or unrelated. */
     move.doubtful = !p->is_ours;
     if (p->is_ours || (m->release.newest == 0 && (p->alike || !p->runs)))
@@ -382,25 +380,11 @@ static enum status find_from(struct moves *m, struct party *p,
 
 enum status moves_find(struct moves *m, struct diag *diag)
 {
-    struct application *app = m->app;
-    size_t count;
-    const struct declaration *list = script_declarations(m->script, &count);
-    enum status status = db_rows_each(app->db, SQL(STATUS_CONSUMERS),
-                                      take_party, m, diag);
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK && m->nparties > 0)
-        status = left_type_list(m->state, m->arena, &m->left, &m->nleft, diag);
-    for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++) {
-        struct party *p = &m->parties[i];
-
-        status = predecessor_read(m->state, m->manifest, &p->name, m->arena,
-                                  &p->former, diag);
-        if (status == STATUS_OK)
-            status = registry_read(app->db, &p->name, &p->row, diag);
-    }
-    for (size_t i = 0; i < count; i++)
-        if (!declaration_is_projection(&list[i]))
-            declare(m, &list[i]);
+    for (size_t i = 0; i < m->ndeclared; i++)
+        if (!declaration_is_projection(&m->declared[i]))
+            declare(m, &m->declared[i]);
     m->goes_back = release_goes_back(&m->release, m->release.newest);
     for (size_t i = 0; i < m->nparties; i++)
         clear_suspicions(m, &m->parties[i]);

@@ -6,8 +6,10 @@
 #define HOST_APP_DEPLOY_FACTS_MOVES_H
 
 #include "app/deploy/facts/left_type.h"
+#include "app/deploy/facts/move_facts.h"
 #include "app/deploy/facts/predecessor.h"
 #include "app/deploy/facts/release.h"
+#include "engine/rows/held_return.h"
 
 /** A listener, saga or route that is registered or declared. */
 struct party {
@@ -15,6 +17,8 @@ struct party {
     const struct declaration *d; /* NULL if the scripts lack it */
     struct consumer_row row;
     struct predecessor former;
+    struct held_return hold;
+    /* moves_find sets `d` and the following members. */
     bool is_new;     /* this deployment decides where it starts */
     bool is_ours;    /* these scripts or the preceding ones declare it */
     bool runs;       /* it is undeclared, and a host runs it */
@@ -33,20 +37,24 @@ struct move {
     bool doubtful; /* `from` may belong to another application */
 };
 
-/** The caller sets the members before `parties`, and zeroes the rest. */
+/** The members before `goes_back` are facts, and the rest is initially zero. */
 struct moves {
-    struct application *app;
-    const struct script *script;
-    const struct state_table *state;
     const struct manifest *manifest;
     struct arena *arena;
     struct release release; /* before the deployment */
-    struct party *parties;
-    bool goes_back; /* the deployment is a rollback */
-    struct move *list;
+    struct move_facts facts;
+    const struct declaration *declared, *running;
+    struct party *parties; /* at first the registered ones */
     struct left_type *left;
-    size_t nparties, count, nleft;
+    size_t ndeclared, nrunning, nparties, nleft;
+    int64_t now, keep_missed; /* in microseconds */
+    bool goes_back;           /* the deployment is a rollback */
+    struct move *list;
+    size_t count;
 };
+
+struct party *moves_add_party(struct moves *moves, const char *type,
+                              const char *name);
 
 enum status moves_find(struct moves *moves, struct diag *diag) MUST_CHECK;
 
@@ -70,6 +78,10 @@ bool moves_keeps(const struct moves *moves, const struct party *party,
 /** Whether one of the predecessor's types leaves with this deployment. */
 bool moves_leaves(const struct moves *moves, const struct party *party,
                   struct text type);
+
+/** Whether another consumer has gained the type since the party was removed. */
+bool moves_was_taken(const struct moves *moves, const struct party *party,
+                     struct text type);
 
 /** Returns the last consumer that had the type of *row while `party` was
  * removed, if that one has lost it and hands nothing back. *row becomes that

@@ -32,6 +32,14 @@ enum status progress_read(struct progress *s, const char *consumer_id,
     return status;
 }
 
+bool progress_covers(const struct progress *s, struct text type,
+                     const struct message *message)
+{
+    return (text_equal(message->type, type) ||
+            text_equal(type, DECLARATION_ANY_TYPE)) &&
+           aggregate_set_has(*s->aggregates, message->aggregate_type);
+}
+
 struct event_filter progress_filter(const struct progress *s,
                                     const struct text *types, size_t count)
 {

@@ -31,6 +31,11 @@ bool progress_can_search(const char *source);
 enum status progress_read(struct progress *progress, const char *consumer_id,
                           struct arena *arena, struct diag *diag) MUST_CHECK;
 
+/** Whether the message has the type, and one of the aggregates, which must be
+ * set. */
+bool progress_covers(const struct progress *progress, struct text type,
+                     const struct message *message);
+
 /** The filter cannot exclude aggregates, so it may match further events. */
 struct event_filter progress_filter(const struct progress *progress,
                                     const struct text *types, size_t count);

@@ -13,17 +13,27 @@
  * would lose the payment, and 70 would repeat the shipment, so `mail` gets 79.
  * With another Shipped at 85, no checkpoint fits.
  *
- * If allow_transfer() permits it, app/deploy/apply/transfer.c then hands the
- * events over one by one. That is usual in a rollback, and for a new taker
- * whose giver is not paused or halted. Otherwise the lag is an obstacle, which
- * refuses the deployment or halts a new taker.
+ * A transfer (app/deploy/apply/transfer.c) then hands the events over one by
+ * one. An obstacle refuses the deployment, or halts a new taker.
+ *
+ *   situation                                  result
+ *   a new taker starts at the beginning, and   OBSTACLE_REPEATS
+ *   the giver has applied an event
+ *   a checkpoint fits                          the taker gets it
+ *   none fits, or the giver has undelivered messages, and
+ *     the deployment is a rollback             transfer
+ *     the giver is paused and removed          transfer
+ *     the giver runs, and the taker is new,    transfer
+ *     or only aggregates move, or the scripts
+ *     were deployed before
+ *     otherwise                                OBSTACLE_LAGS, _RETURNS or
+ *                                              _UNDELIVERED
+ *   a removed giver has sagas in progress      OBSTACLE_SAGAS, except in a
+ *                                              rollback
+ *   the giver may be another application's,    OBSTACLE_RUNS
+ *   and still runs
  */
 #include "app/deploy/plan/handover.h"
-
-#include "app/deploy/facts/runners.h"
-#include "app/deploy/plan/undeclared.h"
-#include "engine/rows/missed_range.h"
-#include "engine/rows/undelivered.h"
 
 /* The events of the types are applied up to the position, and none after it. */
 struct cut {
@@ -50,47 +60,17 @@ static void note_misfit(struct taker *t, const struct handover *h,
     object(t, h->move, obstacle, applies && !h->may_transfer);
 }
 
-bool handover_covers(const struct handover *h, const struct message *message)
-{
-    return (text_equal(message->type, h->move->type) ||
-            text_equal(h->move->type, DECLARATION_ANY_TYPE)) &&
-           aggregate_set_has(*h->from.aggregates, message->aggregate_type);
-}
-
-static enum status find_undelivered(const struct handover *h, bool *found,
-                                    struct diag *diag)
-{
-    struct application *app = h->from.app;
-    struct arena list = ARENA_EMPTY, arena = ARENA_EMPTY;
-    struct undelivered_recorded *rows;
-    size_t count;
-    enum status status = undelivered_recorded(app->db, h->move->from->row.id,
-                                              h->from.d->source, 0, INT64_MAX,
-                                              &list, &rows, &count, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < count && !*found; i++) {
-        const struct message *message = NULL;
-
-        status = undelivered_message(app->db, &app->settings->names,
-                                     text_of(rows[i].id), &arena, &message,
-                                     diag);
-        *found = message == NULL || handover_covers(h, message);
-        arena_reset(&arena);
-    }
-    arena_free(&arena);
-    arena_free(&list);
-    return status;
-}
-
 /* Objects if the giver has work besides its unread events. */
 static enum status check_unfinished(struct taker *t, const struct handover *h,
                                     struct diag *diag)
 {
     const struct party *giver = h->move->from;
     const bool replaced = giver->d == NULL && t->party->is_new;
-    bool undelivered = false;
-    int64_t sagas = 0;
-    enum status status = find_undelivered(h, &undelivered, diag);
+    const struct move_facts *facts = &t->moves->facts;
+    bool undelivered = false, sagas = false;
+    enum status status = facts->has_undelivered(facts->self, &h->from,
+                                                giver->row.id, h->move->type,
+                                                &undelivered, diag);
 
     t->transfers |= undelivered;
     if (t->moves->goes_back && h->may_transfer)
@@ -99,9 +79,8 @@ static enum status check_unfinished(struct taker *t, const struct handover *h,
     object(t, h->move, OBSTACLE_UNDELIVERED,
            undelivered && (replaced || !(h->may_transfer || t->party->is_new)));
     if (status == STATUS_OK && giver->d == NULL)
-        status = undeclared_sagas(h->from.app, giver->name.type,
-                                  giver->name.name, &sagas, diag);
-    object(t, h->move, OBSTACLE_SAGAS, sagas > 0);
+        status = facts->has_sagas(facts->self, &giver->name, &sagas, diag);
+    object(t, h->move, OBSTACLE_SAGAS, sagas);
     return status;
 }
 
@@ -110,12 +89,12 @@ static enum status find_cut(struct taker *t, const struct handover *h,
                             struct cut *cut, struct diag *diag)
 {
     const struct move *move = h->move;
+    const struct move_facts *facts = &t->moves->facts;
     const struct progress *from = &h->from;
     const int64_t end = from->mark.end > cut->position ? from->mark.end
                                                        : cut->position;
     int64_t next, found;
-    enum status status = progress_find_unread(from, move->type, end, &next,
-                                              diag);
+    enum status status = facts->find_unread(from, move->type, end, &next, diag);
 
     if (next <= cut->position)
         cut->position = next - 1;
@@ -128,8 +107,8 @@ static enum status find_cut(struct taker *t, const struct handover *h,
          p++) {
         const int64_t at = from->checkpoints.position[p];
 
-        status = progress_find(from, &move->type, 1, p, cut->position, at,
-                               &found, diag);
+        status = facts->find(from, &move->type, 1, p, cut->position, at, &found,
+                             diag);
         note_misfit(t, h, OBSTACLE_LAGS, found <= at);
     }
     return status == STATUS_OK ? check_unfinished(t, h, diag) : status;
@@ -137,9 +116,9 @@ static enum status find_cut(struct taker *t, const struct handover *h,
 
 /* Finds the highest checkpoint for partition `p` that passes no event that is
  * still to be applied. Clears *fits if an applied event lies above it. */
-static enum status place(struct progress to, int p, const struct cut *cuts,
-                         size_t count, int64_t *target, bool *fits,
-                         struct diag *diag)
+static enum status place(const struct move_facts *facts, struct progress to,
+                         int p, const struct cut *cuts, size_t count,
+                         int64_t *target, bool *fits, struct diag *diag)
 {
     int64_t found = 0;
     enum status status = STATUS_OK;
@@ -151,25 +130,28 @@ static enum status place(struct progress to, int p, const struct cut *cuts,
     for (const struct cut *c = cuts; status == STATUS_OK && c < cuts + count;
          c++) {
         to.aggregates = &c->aggregates;
-        status = progress_find(&to, c->types, c->owed ? c->count : 0, p,
-                               c->position, *target, &found, diag);
+        status = facts->find(&to, c->types, c->owed ? c->count : 0, p,
+                             c->position, *target, &found, diag);
         *target = found - 1;
     }
     for (const struct cut *c = cuts; status == STATUS_OK && c < cuts + count;
          c++) {
         to.aggregates = &c->aggregates;
-        status = progress_find(&to, c->types, c->count, p, *target, c->position,
-                               &found, diag);
+        status = facts->find(&to, c->types, c->count, p, *target, c->position,
+                             &found, diag);
         *fits &= found > c->position;
     }
     return status;
 }
 
-/* The taker applied a type until a rollback dropped it. Clears *fits if going
- * back from `at` to `target` would repeat it when the handler returns. */
-static enum status check_dropped(struct progress to, int p,
+/* The taker applied a type until a deployment dropped it. If going back from
+ * `at` to `target` would repeat it when the handler returns, this clears *fits
+ * for a rollback's range, and sets *repeats for an ordinary one. */
+static enum status check_dropped(const struct move_facts *facts,
+                                 struct progress to, int p,
                                  const struct missed_ranges *ranges, int64_t at,
-                                 int64_t target, bool *fits, struct diag *diag)
+                                 int64_t target, bool *fits, bool *repeats,
+                                 struct diag *diag)
 {
     enum status status = STATUS_OK;
 
@@ -182,9 +164,12 @@ static enum status check_dropped(struct progress to, int p,
         applied = checkpoints_highest(&r->left.at);
         applied = applied < at ? applied : at;
         to.aggregates = &r->aggregates;
-        status = progress_find(&to, &r->type, 1, p, target, applied, &found,
-                               diag);
-        *fits &= found > applied;
+        status = facts->find(&to, &r->type, 1, p, target, applied, &found,
+                             diag);
+        if (missed_range_is_ordinary(r))
+            *repeats |= found <= applied;
+        else
+            *fits &= found > applied;
     }
     return status;
 }
@@ -267,7 +252,7 @@ static enum status allow_transfer(const struct moves *m, struct handover *h,
     const struct party *from = move->from;
     const bool only_aggregates = moves_keeps(m, move->to, move->type) ||
                                  moves_keeps(m, from, move->type);
-    struct runners runners = {.any = false};
+    bool runs = false;
     enum status status = STATUS_OK;
 
     if (m->goes_back || (move->earlier != NULL && move->owed) ||
@@ -277,11 +262,11 @@ static enum status allow_transfer(const struct moves *m, struct handover *h,
                (move->to->is_new || only_aggregates || m->release.number > 0)) {
         /* Its hosts will remove the doubt about the partition of an event. */
         if (h->from.own_key && move->owed)
-            status = runners_add(m->app, &from->name, &runners, diag);
-        h->may_transfer = !runners.any;
+            status = m->facts.runs(m->facts.self, &from->name, &runs, diag);
+        h->may_transfer = !runs;
     }
     h->may_transfer = h->may_transfer && !move->doubtful &&
-                      topics_find(&m->app->topics, h->from.d->source) != NULL;
+                      m->facts.has_topic(m->facts.self, h->from.d->source);
     return status;
 }
 
@@ -298,13 +283,13 @@ static enum status read_giver(const struct moves *m, struct handover *h,
 
     *aggregates = moves_aggregates(m, move, d->source);
     /* A consumer with the same name replaces the giver's manifest entries. */
-    h->from = (struct progress){.app = m->app,
-                                .d = d,
+    h->from = (struct progress){.d = d,
                                 .own_key = move->from->former.own_key ||
                                            !move->from->former.known,
                                 .aggregates = aggregates};
     if (!aggregate_set_is_empty(*aggregates))
-        status = progress_read(&h->from, move->from->row.id, m->arena, diag);
+        status = m->facts.read(m->facts.self, &h->from, move->from->row.id,
+                               diag);
     if (status != STATUS_OK || !h->from.subscribed)
         return status;
     if (move->earlier != NULL)
@@ -329,8 +314,8 @@ static enum status add_handover(struct taker *t, struct handover h,
                         checkpoints_highest(&h.from.checkpoints), move->owed,
                         *h.from.aggregates};
     if (t->party->is_new && !t->party->d->starts_now) {
-        status = progress_find(&h.from, &move->type, 1, PROGRESS_ALL, 0,
-                               cut->position, &found, diag);
+        status = t->moves->facts.find(&h.from, &move->type, 1, PROGRESS_ALL, 0,
+                                      cut->position, &found, diag);
         object(t, move, OBSTACLE_REPEATS, found <= cut->position);
         return status;
     }
@@ -341,27 +326,36 @@ static enum status add_handover(struct taker *t, struct handover h,
     return status;
 }
 
+/* Whether a transfer would be exact, and so cause no dead letter. */
+static bool can_transfer(const struct move_facts *facts,
+                         const struct handover *list, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (list[i].from.own_key ||
+            list[i].move->from->row.state != CONSUMER_RUNNING)
+            return false;
+    return facts->has_topic(facts->self, list->from.d->source);
+}
+
 /* `cuts` has those of the source's handovers, and room for the taker's own. */
 static enum status place_all(struct taker *t, const struct handover *list,
                              size_t count, struct cut *cuts, struct diag *diag)
 {
     const struct party *party = t->party;
+    const struct move_facts *facts = &t->moves->facts;
     const struct declaration *d = list->from.d;
     const enum obstacle obstacle = party->former.owner.role == OWNER_RETIRED
                                        ? OBSTACLE_RETURNS
                                        : OBSTACLE_LAGS;
     struct cut *own = cuts + count;
     const size_t nown = 1 + count + add_restored(t, d, own + 1 + count);
-    struct progress to = {.app = t->moves->app,
-                          .d = d,
+    struct progress to = {.d = d,
                           .own_key = d->own_key || party->former.own_key};
-    struct missed_ranges ranges = {t->moves->state, &party->row, d->source,
-                                   .arena = t->moves->arena};
-    enum status status = progress_read(&to, party->row.id, t->moves->arena,
-                                       diag);
+    struct missed_ranges ranges = {.row = &party->row, .source = d->source};
+    enum status status = facts->read(facts->self, &to, party->row.id, diag);
 
     if (status == STATUS_OK && !party->is_new)
-        status = missed_ranges_read(&ranges, false, diag);
+        status = facts->ranges(facts->self, &ranges, diag);
     own[0] = kept_types(t, d);
     for (size_t i = 0; i < count; i++)
         own[1 + i] = kept_aggregates(t, &list[i], own[0]);
@@ -371,18 +365,22 @@ static enum status place_all(struct taker *t, const struct handover *list,
         /* The partition must still detect that it has missed deleted events. */
         const bool missed = own->count > 0 && to.mark.start > 0 &&
                             *at < to.mark.start;
-        bool fits = true;
+        bool fits = true, repeats = false;
 
         for (size_t i = 0; i < nown; i++)
             own[i].position = party->is_new ? list->from.mark.mark : *at;
-        status = place(to, p, cuts, count + nown, &target, &fits, diag);
+        status = place(facts, to, p, cuts, count + nown, &target, &fits, diag);
         if (status == STATUS_OK)
-            status = check_dropped(to, p, &ranges, *at, target, &fits, diag);
+            status = check_dropped(facts, to, p, &ranges, *at, target, &fits,
+                                   &repeats, diag);
         for (size_t i = count; i-- > 0;)
             note_misfit(t, &list[i], fits ? OBSTACLE_LAGS : obstacle,
                         missed || !fits);
-        /* A transfer cannot prevent a repeat of the taker's own events. */
-        if (!missed && (fits || party->is_new || target > *at))
+        /* An ordinary range raises no obstacle. A transfer cannot prevent a
+         * repeat of the taker's own events, so it must not go back for one. */
+        if (repeats && can_transfer(facts, list, count))
+            t->transfers = true;
+        else if (!missed && (fits || party->is_new || target > *at))
             *at = target;
     }
     return status;
@@ -410,15 +408,14 @@ static enum status judge_source(struct taker *t, size_t source,
 
 static enum status check_passing(struct taker *t, struct diag *diag)
 {
-    struct runners runners = {.any = false};
+    const struct move_facts *facts = &t->moves->facts;
     enum status status = STATUS_OK;
 
     if (t->obstacle == OBSTACLE_LAGS && !t->move->doubtful &&
         t->move->from->row.state == CONSUMER_RUNNING &&
         (t->party->is_new || t->party->row.state == CONSUMER_RUNNING))
-        status = runners_add(t->moves->app, &t->move->from->name, &runners,
+        status = facts->runs(facts->self, &t->move->from->name, &t->is_passing,
                              diag);
-    t->is_passing = runners.any;
     t->may_halt &= !t->is_passing;
     return status;
 }
@@ -441,6 +438,51 @@ enum status handover_judge(struct taker *t, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = judge_source(t, i, diag);
     return status == STATUS_OK ? check_passing(t, diag) : status;
+}
+
+/* Whether a rollback's range turns the move's gap into dead letters. */
+static bool has_letters(const struct missed_ranges *ranges, struct text type)
+{
+    for (size_t i = 0; i < ranges->count; i++)
+        if (ranges->list[i].phase == MISSED_OPEN &&
+            !missed_range_is_ordinary(&ranges->list[i]) &&
+            missed_range_covers(&ranges->list[i], type))
+            return true;
+    return false;
+}
+
+enum status handover_find_gap(const struct taker *t, const struct move *move,
+                              size_t source, struct handover_gap *gap,
+                              struct diag *diag)
+{
+    const struct move_facts *facts = &t->moves->facts;
+    const struct party *p = t->party;
+    struct handover h = {.move = move, .source = source};
+    struct missed_ranges ranges = {.row = &move->from->row,
+                                   .source = p->d->sources[source]};
+    bool runs = false;
+    enum status status;
+
+    *gap = (struct handover_gap){.first = 1};
+    if (move->owed || move->doubtful || (p->is_new && !p->d->starts_now) ||
+        !progress_can_search(ranges.source))
+        return STATUS_OK;
+    status = read_giver(t->moves, &h, diag);
+    if (status == STATUS_OK && h.from.subscribed)
+        status = facts->ranges(facts->self, &ranges, diag);
+    if (status != STATUS_OK || !h.from.subscribed ||
+        has_letters(&ranges, move->type))
+        return status;
+    status = facts->runs(facts->self, &p->name, &runs, diag);
+    /* Running hosts have passed more events than they have saved. */
+    gap->upto = t->targets[source] == NULL || runs
+                    ? h.from.mark.end
+                    : checkpoints_highest(&(struct checkpoints){
+                          h.from.checkpoints.partitions, t->targets[source]});
+    return status == STATUS_OK
+               ? facts->find_unread(&h.from, move->type, gap->upto, &gap->first,
+                                    diag)
+               : status;
 }
 
 void handover_object_to_waiting(struct taker *t, const char *name)

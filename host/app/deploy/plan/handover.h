@@ -29,6 +29,11 @@ struct handover {
     bool may_transfer;    /* lag is no obstacle */
 };
 
+/** Events of a moved type that neither consumer handles. */
+struct handover_gap {
+    int64_t first, upto;
+};
+
 /** A consumer that takes types. */
 struct taker {
     const struct moves *moves;
@@ -43,11 +48,16 @@ struct taker {
     size_t count;
 };
 
-/** In the caller's transaction: fills the members after `party`. */
+/** Fills the members after `party`. */
 enum status handover_judge(struct taker *taker, struct diag *diag) MUST_CHECK;
 
-bool handover_covers(const struct handover *handover,
-                     const struct message *message);
+/** After handover_judge: finds the events that have arrived since an earlier
+ * deployment dropped the type, and that the taker will not read. There are none
+ * if gap->first is above gap->upto. */
+enum status handover_find_gap(const struct taker *taker,
+                              const struct move *move, size_t source,
+                              struct handover_gap *gap,
+                              struct diag *diag) MUST_CHECK;
 
 /** Objects to the moves of a consumer that keeps running its former scripts. */
 void handover_object_to_waiting(struct taker *taker, const char *name);

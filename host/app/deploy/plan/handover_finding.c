@@ -1,5 +1,9 @@
 #include "app/deploy/plan/handover_finding.h"
 
+#include "app/deploy/plan/repeats.h"
+
+#include <stdlib.h>
+
 static const struct {
     const char *reason, *remedy;
 } OBSTACLES[] = {
@@ -112,45 +116,110 @@ static void add_finding(struct plan *plan, const struct taker *t)
         plan->findings[plan->count - 1].status = STATUS_CONFLICT;
 }
 
-/* No stored fact shows whether the other consumer did the same work. */
-static enum status warn_of_repeats(struct plan *plan, const struct party *p,
-                                   const struct left_type *row,
-                                   struct diag *diag)
+static enum status name_gaps(struct plan *plan, const struct taker *t,
+                             const struct move *move, struct diag *diag)
 {
-    const struct text type = row->type;
-    const struct party *other = moves_interim(&plan->moves, p, &row);
+    const struct declaration *d = t->party->d;
     enum status status = STATUS_OK;
 
-    for (size_t i = 0;
-         status == STATUS_OK && other != NULL && i < p->d->nsources; i++) {
-        const struct declaration *d = declaration_source(p->d, i);
-        struct progress own = {.app = plan->app, .d = d, .own_key = d->own_key},
-                        theirs = own;
-        int64_t upto, next;
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
+        struct handover_gap gap;
 
-        status = progress_read(&own, p->row.id, &plan->arena, diag);
-        if (status == STATUS_OK)
-            status = progress_read(&theirs, other->row.id, &plan->arena, diag);
-        if (status != STATUS_OK || !theirs.subscribed)
-            continue;
-        if (row != NULL)
-            left_type_checkpoints(row, d->source, &theirs.checkpoints);
-        upto = checkpoints_highest(&theirs.checkpoints);
-        status = progress_find_unread(&own, type, upto, &next, diag);
-        if (status == STATUS_OK && next <= upto)
+        status = handover_find_gap(t, move, i, &gap, diag);
+        if (status == STATUS_OK && gap.first <= gap.upto)
             plan_add(
-                plan, CHANGE_PAST_EVENTS, d->name,
-                "%s:%d: %s '%s' returns and catches up on '%s' from position "
-                "%lld, so it may repeat effects of %s '%s', which had that "
-                "type up to %lld; to skip all events up to there, pause it and "
-                "run `moontide seek %s %lld%s%s` before the deployment; if the "
-                "two are unrelated, set renamed_from = false in '%s'",
-                d->file, d->line, p->name.type, d->name, type.data,
-                (long long)next, other->name.type, other->name.name,
-                (long long)upto, d->name, (long long)upto,
-                p->d->nsources > 1 ? " --source " : "",
-                p->d->nsources > 1 ? d->source : "", d->name);
+                plan, CHANGE_MOVED, d->name,
+                "%s:%d: %s '%s' does not get the events of type '" TEXT_FORMAT
+                "' between positions %lld and %lld of %s, which came after "
+                "'%s' had lost that handler",
+                d->file, d->line, t->party->name.type, d->name,
+                TEXT_ARGS(move->type), (long long)gap.first,
+                (long long)gap.upto, d->sources[i], move->from->name.name);
     }
+    return status;
+}
+
+static void write_seek(const struct declaration *d, const char *source,
+                       int64_t position, struct buffer *text)
+{
+    buffer_printf(text, "`moontide seek %s %lld%s%s`", d->name,
+                  (long long)position, d->nsources > 1 ? " --source " : "",
+                  d->nsources > 1 ? source : "");
+}
+
+static void name_repeat(struct plan *plan, const struct party *p,
+                        const struct repeat *r)
+{
+    const struct declaration *d = p->d;
+    struct buffer remedy = BUFFER_EMPTY;
+
+    buffer_append_string(&remedy,
+                         r->holds ? "the deployment halts it; to skip all "
+                                    "events up to there, then run "
+                                  : "to skip all events up to there, pause it "
+                                    "and run ");
+    write_seek(d, r->source, r->upto, &remedy);
+    if (r->holds)
+        buffer_printf(&remedy,
+                      "; to apply them, run `moontide resume %s --accept`",
+                      d->name);
+    else
+        buffer_append_string(&remedy, " before the deployment");
+    plan_add(plan, r->holds ? CHANGE_REPEATS : CHANGE_PAST_EVENTS, d->name,
+             "%s:%d: %s '%s' returns and catches up on '%s' from position "
+             "%lld, so it may repeat effects of %s '%s', which had that type "
+             "up to %lld; %s; if the two are unrelated, set renamed_from = "
+             "false in '%s'",
+             d->file, d->line, p->name.type, d->name, r->type.data,
+             (long long)r->first, r->other->name.type, r->other->name.name,
+             (long long)r->upto, remedy.data, d->name);
+    buffer_free(&remedy);
+}
+
+/* The finding of the deployment that held it is gone with the other consumer.
+ */
+static void name_hold(struct plan *plan, const struct party *p)
+{
+    for (size_t i = 0; p->d != NULL && !p->d->denies_moves && i < p->hold.count;
+         i++) {
+        const struct state_row *row = &p->hold.sources[i];
+        struct buffer seek = BUFFER_EMPTY;
+
+        write_seek(p->d, row->key, strtoll(row->value, NULL, 10), &seek);
+        plan_add(plan, CHANGE_PAST_EVENTS, p->d->name,
+                 "%s:%d: %s '%s' has returned, and is halted because it may "
+                 "repeat the effects of its replacement; %s skips those "
+                 "events, and `moontide resume %s --accept` applies them",
+                 p->d->file, p->d->line, p->name.type, p->d->name, seek.data,
+                 p->d->name);
+        plan->findings[plan->count - 1].is_in_effect = true;
+        buffer_free(&seek);
+    }
+}
+
+static enum status inspect_party(struct plan *plan, const struct party *p,
+                                 struct diag *diag)
+{
+    const struct moves *m = &plan->moves;
+    struct taker t = {.moves = m, .party = p};
+    struct repeats repeats = {.count = 0};
+    enum status status = handover_judge(&t, diag);
+
+    for (size_t f = 0; f < plan->count; f++)
+        if (plan->findings[f].change == CHANGE_UNEVEN ||
+            plan->findings[f].change == CHANGE_STEP)
+            handover_object_to_waiting(&t, plan->findings[f].name);
+    if (status == STATUS_OK && t.move != NULL &&
+        (t.obstacle != OBSTACLE_NONE || !t.move->doubtful))
+        add_finding(plan, &t);
+    for (size_t i = 0; status == STATUS_OK && i < m->count; i++)
+        if (m->list[i].to == p && t.obstacle == OBSTACLE_NONE)
+            status = name_gaps(plan, &t, &m->list[i], diag);
+    if (status == STATUS_OK)
+        status = repeats_find(m, p, &repeats, diag);
+    for (size_t i = 0; i < repeats.count; i++)
+        name_repeat(plan, p, &repeats.list[i]);
+    name_hold(plan, p);
     return status;
 }
 
@@ -161,21 +230,9 @@ enum status handover_inspect(struct plan *plan, struct diag *diag)
 
     if (m->count + m->nleft == 0 || plan_has(plan, CHANGE_NO_RENAME, NULL))
         return STATUS_OK;
-    status = db_begin_read(m->app->db, diag);
-    for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++) {
-        struct taker t = {.moves = m, .party = &m->parties[i]};
-
-        status = handover_judge(&t, diag);
-        for (size_t f = 0; f < plan->count; f++)
-            if (plan->findings[f].change == CHANGE_UNEVEN ||
-                plan->findings[f].change == CHANGE_STEP)
-                handover_object_to_waiting(&t, plan->findings[f].name);
-        if (status == STATUS_OK && t.move != NULL &&
-            (t.obstacle != OBSTACLE_NONE || !t.move->doubtful))
-            add_finding(plan, &t);
-        for (size_t r = 0; status == STATUS_OK && r < m->nleft; r++)
-            status = warn_of_repeats(plan, t.party, &m->left[r], diag);
-    }
-    db_rollback(m->app->db);
+    status = db_begin_read(plan->app->db, diag);
+    for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
+        status = inspect_party(plan, &m->parties[i], diag);
+    db_rollback(plan->app->db);
     return status;
 }

@@ -17,6 +17,7 @@
 #include "app/deploy/plan/plan_sagas.h"
 #include "app/deploy/plan/plan_sources.h"
 #include "app/deploy/plan/plan_values.h"
+#include "app/deploy/plan/stored_moves.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/feature.h"
 #include "app/optional_tables.h"
@@ -271,14 +272,12 @@ static enum status find_moves(struct plan *plan, struct diag *diag)
 {
     enum status status = db_begin_read(plan->app->db, diag);
 
-    plan->moves = (struct moves){.app = plan->app,
-                                 .script = plan->script,
-                                 .state = &plan->state,
-                                 .manifest = &plan->previous,
+    plan->moves = (struct moves){.manifest = &plan->previous,
                                  .arena = &plan->arena,
                                  .release = plan->release};
     if (status == STATUS_OK)
-        status = moves_find(&plan->moves, diag);
+        status = stored_moves_find(plan->app, plan->script, &plan->state,
+                                   &plan->moves, diag);
     db_rollback(plan->app->db);
     return status;
 }

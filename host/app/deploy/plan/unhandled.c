@@ -2,11 +2,19 @@
 
 #include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/progress.h"
+#include "app/deploy/plan/returning.h"
 #include "engine/rows/missed_range.h"
 
 /* A range can grow without limit, so only `moontide plan` searches more than
  * this many of its positions. */
 #define SEARCHED_POSITIONS 1000
+
+static int64_t span_of(const struct plan *plan)
+{
+    return plan->occasion == PLAN_PREVIEW && !plan->for_status
+               ? INT64_MAX
+               : SEARCHED_POSITIONS;
+}
 
 /* Finds the first position up to `upto` that may hold a missed event. */
 static enum status find_first(const struct progress *s,
@@ -57,8 +65,7 @@ static enum status report_range(struct plan *plan, const struct progress *s,
     const int64_t upto = r->upto == MISSED_NO_END
                              ? checkpoints_highest(&s->checkpoints)
                              : r->upto;
-    const bool whole = (plan->occasion == PLAN_PREVIEW && !plan->for_status) ||
-                       upto - r->after <= SEARCHED_POSITIONS;
+    const bool whole = upto - r->after <= span_of(plan);
     const int64_t searched = whole ? upto : r->after + SEARCHED_POSITIONS;
     struct buffer remedy = BUFFER_EMPTY;
     int64_t first;
@@ -68,14 +75,16 @@ static enum status report_range(struct plan *plan, const struct progress *s,
         return status;
     write_remedy(s->d, r->phase != MISSED_INEXACT, first, &remedy);
     plan_add(plan, CHANGE_UNHANDLED, s->d->name,
-             "%s %s passed events of type '%s' without a handler after a "
-             "rollback, between positions %lld and %lld of %s%s; %s",
+             "%s %s passed events of type '%s' without a handler%s, "
+             "between positions %lld and %lld of %s%s; %s",
              title,
              first <= searched && progress_can_search(s->d->source) &&
                      !missed_range_is_wildcard(r)
                  ? "has"
                  : "may have",
-             r->type.data, (long long)first, (long long)upto, s->d->source,
+             r->type.data,
+             missed_range_is_ordinary(r) ? "" : " after a rollback",
+             (long long)first, (long long)upto, s->d->source,
              first > searched ? " (`moontide plan` searches for them)" : "",
              remedy.data);
     plan->findings[plan->count - 1].is_in_effect = true;
@@ -90,22 +99,27 @@ static enum status inspect_source(struct plan *plan, const struct party *p,
                                   bool *waiting, struct diag *diag)
 {
     const struct moves *m = &plan->moves;
-    struct progress s = {.app = m->app,
+    struct progress s = {.app = plan->app,
                          .d = declaration_source(p->d, source),
                          .own_key = p->former.own_key};
     const struct aggregate_set declared = scope_declared(p->d, s.d->source);
     struct aggregate_set searched = declared;
-    struct missed_ranges ranges = {m->state, &p->row, s.d->source,
+    struct missed_ranges ranges = {&plan->state, &p->row, s.d->source,
                                    .arena = m->arena};
     enum status status = missed_ranges_read_all(&ranges, diag);
 
     s.aggregates = &searched;
     if (status == STATUS_OK && ranges.count > 0)
         status = progress_read(&s, p->row.id, m->arena, diag);
+    if (status == STATUS_OK)
+        status = returning_inspect(plan, p, &s, &ranges, span_of(plan), title,
+                                   diag);
     for (size_t i = 0; status == STATUS_OK && i < ranges.count; i++) {
         struct missed_range *r = &ranges.list[i];
 
-        if (r->deferred && p->former.owner.role == OWNER_ANY)
+        /* Removing a handler is ordinary, and no cause for a warning. */
+        if ((r->phase == MISSED_OPEN && missed_range_is_ordinary(r)) ||
+            (r->deferred && p->former.owner.role == OWNER_ANY))
             continue;
         if (r->deferred ||
             dropped_types_only_warns(&p->former, r, s.d->source, m->arena))
@@ -183,6 +197,9 @@ enum status unhandled_inspect(struct plan *plan, const struct declaration *d,
                  title, dropped, waiting ? ", of which some are waiting" : "",
                  dropped_types_by_rollback(&m->release, &p->former, d)
                      ? "they become dead letters when the handler returns"
+                 : m->keep_missed > 0
+                     ? "they become dead letters if the handler returns within "
+                       "deploy.keep_missed"
                      : "deploying the handler again will not apply them");
     return status;
 }

@@ -44,7 +44,7 @@ enum verdict {
     X(MOVED, "moved", WARN, WARN)                                              \
     X(NO_MOVE, "cannot-move", REFUSE, ACCEPT)                                  \
     X(LIKELY_RENAME, "likely-rename", HALT, ACCEPT)                            \
-    X(REPEATS, "repeats", HALT, ACCEPT)                                        \
+    X(REPEATS, "repeats", HALT, HALT)                                          \
     X(AGGREGATE, "aggregate", WARN, WARN)                                      \
     X(STRANDED, "stranded", WARN, ACCEPT)                                      \
     X(FAILING, "failing-commands", WARN, WARN)                                 \

@@ -9,6 +9,7 @@
 #include "app/status/status_lock.h"
 #include "app/status/status_rate.h"
 #include "base/system.h"
+#include "engine/operate/discard_missed.h"
 #include "model/typed/job_store.h"
 
 #define CONSUMER OP_PARAM_REQUIRED("consumer", "the name of the consumer")
@@ -46,6 +47,14 @@ static const struct op_param unsubscribe_params[] = {
     {.name = "force",
      .type = OP_FLAG,
      .doc = "even if the consumer is declared and not paused"},
+    {.name = NULL},
+};
+
+static const struct op_param discard_params[] = {
+    CONSUMER,
+    {.name = "type",
+     .argument = "TYPE",
+     .doc = "only the events of this type (default: all types)"},
     {.name = NULL},
 };
 
@@ -266,6 +275,27 @@ static enum status run_unsubscribe(struct op_call *call, struct diag *diag)
     return finish(call, status);
 }
 
+static void discard_members(struct result *r, const void *value)
+{
+    const struct discard_missed *discard = value;
+
+    result_string(r, "consumer", discard->consumer);
+    result_string(r, "type", discard->consumer_type);
+    result_bool(r, "changed", discard->ranges > 0);
+}
+
+static enum status run_discard(struct op_call *call, struct diag *diag)
+{
+    struct discard_missed *discard = op_data(call, sizeof(*discard));
+    enum status status;
+
+    *discard = (struct discard_missed){op_text(call, "consumer"),
+                                       .event_type = op_text(call, "type")};
+    status = discard_missed_run(&call->env, discard, diag);
+    call->missing = status == STATUS_USAGE;
+    return status;
+}
+
 /* Collects `key` and `keys`. Returns NULL if neither is given. */
 static const struct rebuild_keys *keys_of(struct op_call *call)
 {
@@ -425,6 +455,13 @@ const struct op op_consumers[] = {
      .check = check_rebuild,
      .run = run_rebuild,
      .result = RESULT_OF(struct op_rebuilt, rebuild_members)},
+    {.name = "consumers.discard-missed",
+     .doc = "Forget the events that a consumer has passed without a handler",
+     .path = "/v1/consumers/{consumer}/discard-missed",
+     .params = discard_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_discard,
+     .result = RESULT_OF(struct discard_missed, discard_members)},
     {.name = "consumers.unsubscribe",
      .doc = "Remove a consumer's progress",
      .path = "/v1/consumers/{consumer}/unsubscribe",

@@ -216,7 +216,8 @@ static enum status drop_findings_of_events(struct plan *plan, struct diag *diag)
 static bool concerns_position(enum change c)
 {
     return c == CHANGE_KEY || c == CHANGE_UNEVEN || c == CHANGE_NO_MOVE ||
-           c == CHANGE_LIKELY_RENAME || c == CHANGE_ARCHIVED;
+           c == CHANGE_LIKELY_RENAME || c == CHANGE_REPEATS ||
+           c == CHANGE_ARCHIVED;
 }
 
 /* The default for any finding that blocks a listener, saga or route: a saga

@@ -38,6 +38,8 @@ enum status dev_version_settings(const struct cli *cli, const char *database,
     if (status != STATUS_OK)
         return status;
     settings->features = features_all;
+    settings
+        ->deploy_keep_missed_us = 0; /* handlers come and go with each save */
     settings->log_format = LOG_JSON; /* for dev_log.h */
     settings->isolated = !cli_given(cli, "connect");
     settings->outbox_relay |= settings->isolated;

@@ -36,7 +36,9 @@ static void print_result(struct cli *cli, const struct op_call *call)
     if (r->incomplete)
         buffer_printf(&out, "; it %s marked as incomplete",
                       order->dry_run ? "would be" : "is");
-    if (!order->dry_run)
+    if (r->state == CONSUMER_RUNNING)
+        buffer_append_string(&out, "; it is no longer halted");
+    else if (!order->dry_run)
         buffer_printf(&out, "; continue with `moontide resume %s%s`",
                       order->name.name,
                       r->reason == HALT_MISSING_HISTORY ? " --accept" : "");

@@ -21,9 +21,10 @@ CREATE TEMP VIEW outcomes (consumer, n) AS
 SELECT consumer, n FROM sightings
 UNION ALL SELECT 'widened', 0 + read_model_id FROM widened WHERE times = 1
 UNION ALL SELECT iif(type = 'Credited', 'beside',
-    CASE consumer_name WHEN 'extended' THEN 'added' WHEN 'filtered' THEN 'admitted' ELSE 'moved' END), n
+    CASE consumer_name WHEN 'extended' THEN 'added' WHEN 'filtered' THEN 'admitted' WHEN 'reduced' THEN 'removed'
+      ELSE 'moved' END), n
   FROM consumer_undelivered_messages JOIN consumers ON consumers.id = consumer_id JOIN events ON place = message_position
-  WHERE consumer_name IN ('extended', 'filtered', 'giver', 'taker');
+  WHERE consumer_name IN ('extended', 'filtered', 'reduced', 'giver', 'taker');
 
 CREATE TEMP VIEW "always: an effect happens at most once, or is one dead letter" AS
 SELECT * FROM outcomes GROUP BY consumer, n HAVING count(*) > 1;

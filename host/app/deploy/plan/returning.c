@@ -1,0 +1,142 @@
+#include "app/deploy/plan/returning.h"
+
+#include "app/deploy/facts/dropped_types.h"
+#include "app/deploy/facts/runners.h"
+#include "app/deploy/plan/missed_rules.h"
+
+#define PLAIN                                                                  \
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-"
+
+/* The missed events of one type. */
+struct passed {
+    struct text type;
+    int64_t first, upto;
+    bool is_certain; /* one of them was found */
+};
+
+static void write_word(const char *word, struct buffer *text)
+{
+    const bool quotes = word[strspn(word, PLAIN)] != '\0';
+
+    buffer_append_string(text, quotes ? " '" : " ");
+    for (; *word != '\0'; word++)
+        if (*word == '\'')
+            buffer_append_string(text, "'\\''");
+        else
+            buffer_append_char(text, *word);
+    buffer_append_string(text, quotes ? "'" : "");
+}
+
+static void announce(struct plan *plan, const struct declaration *d,
+                     const struct passed *passed, const char *title)
+{
+    struct buffer command = BUFFER_EMPTY;
+
+    buffer_append_string(&command, "moontide discard-missed");
+    write_word(d->name, &command);
+    buffer_append_string(&command, " --type");
+    write_word(passed->type.data, &command);
+    plan_add(plan, CHANGE_UNHANDLED, d->name,
+             "%s handles '%s' again, and %s passed such events without a "
+             "handler, between positions %lld and %lld of %s; they become dead "
+             "letters%s; if they need no handler, first run `%s`",
+             title, passed->type.data, passed->is_certain ? "has" : "may have",
+             (long long)passed->first, (long long)passed->upto, d->source,
+             d->kind == DECLARATION_SAGA
+                 ? ", and its deadlines will not wait for them"
+                 : "",
+             command.data);
+    buffer_free(&command);
+}
+
+/* Widens *passed by the events of a range that the deployment would close. */
+static enum status search(struct progress s, const struct missed_range *r,
+                          int64_t span, struct passed *passed,
+                          struct diag *diag)
+{
+    const int64_t upto = r->upto - r->after > span ? r->after + span : r->upto;
+    int64_t first;
+    enum status status;
+
+    s.aggregates = &r->aggregates;
+    s.checkpoints = r->left.at;
+    s.own_key = r->left.key != MISSED_STREAM_KEY;
+    status = progress_find_unread(&s, r->type, upto, &first, diag);
+    if (status != STATUS_OK || first > r->upto)
+        return status;
+    passed->is_certain |= first <= upto && progress_can_search(s.d->source) &&
+                          !missed_range_is_wildcard(r);
+    passed->first = first < passed->first ? first : passed->first;
+    passed->upto = r->upto > passed->upto ? r->upto : passed->upto;
+    return STATUS_OK;
+}
+
+static bool closes(const struct missed_action *action)
+{
+    return !action->deletes && action->range.phase == MISSED_CLOSED &&
+           action->range.after < action->range.upto;
+}
+
+/* Lets the rules close the ranges in memory, so that the plan agrees with the
+ * deployment. */
+static enum status try_closing(struct plan *plan, const struct party *p,
+                               const struct progress *s,
+                               struct missed_holder *h, struct diag *diag)
+{
+    const struct missed_change change = {&p->former, .role = OWNER_DEPLOYED};
+    struct declaration stored = *p->d;
+    int64_t *passed = arena_alloc(&plan->arena, sizeof(*passed));
+    bool works;
+    enum status status;
+
+    stored.name = p->name.name;
+    status = runners_are_working(plan->app, &stored, &works, diag);
+    /* Running hosts have passed more events than they have saved. */
+    *passed = checkpoints_highest(&s->checkpoints);
+    if (works && s->mark.mark > *passed)
+        *passed = s->mark.mark;
+    h->checkpoints = (struct checkpoints){1, passed};
+    missed_rules_close(h, &change);
+    return status;
+}
+
+enum status returning_inspect(struct plan *plan, const struct party *p,
+                              const struct progress *s,
+                              const struct missed_ranges *ranges, int64_t span,
+                              const char *title, struct diag *diag)
+{
+    struct missed_holder h = {.moves = &plan->moves, .d = s->d};
+    enum status status;
+
+    for (size_t i = 0; i < ranges->count; i++) {
+        const struct missed_range *r = &ranges->list[i];
+
+        if (r->phase != MISSED_OPEN || !missed_range_is_ordinary(r) ||
+            r->deferred || !p->former.known ||
+            dropped_types_range_was_read(&p->former, r, s->d->source,
+                                         &plan->arena))
+            continue;
+        h.ranges = arena_grow(&plan->arena, h.ranges, h.count, sizeof(*r));
+        h.ranges[h.count++] = *r;
+    }
+    if (h.count == 0 || owner_is(&p->former.owner, p->d->version))
+        return STATUS_OK;
+    status = try_closing(plan, p, s, &h, diag);
+    for (size_t i = 0; status == STATUS_OK && i < h.nactions; i++) {
+        struct passed passed = {h.actions[i].range.type, .first = INT64_MAX};
+
+        if (!closes(&h.actions[i]))
+            continue;
+        for (size_t k = i; status == STATUS_OK && k < h.nactions; k++) {
+            struct missed_action *action = &h.actions[k];
+
+            if (!closes(action) || !text_equal(action->range.type, passed.type))
+                continue;
+            status = search(*s, &action->range, span, &passed, diag);
+            action->deletes = true; /* each type gets one finding */
+        }
+        if (status == STATUS_OK && passed.upto > 0)
+            announce(plan, s->d, &passed, title);
+    }
+    return status;
+}

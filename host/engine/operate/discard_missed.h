@@ -1,0 +1,23 @@
+/*
+ * Discard missed -- deletes a consumer's ranges (engine/rows/missed_range.h),
+ * so that their events do not become dead letters.
+ */
+#ifndef HOST_ENGINE_OPERATE_DISCARD_MISSED_H
+#define HOST_ENGINE_OPERATE_DISCARD_MISSED_H
+
+#include "engine/operate/operate.h"
+
+/** The caller sets the first two members. */
+struct discard_missed {
+    const char *consumer;
+    const char *event_type; /* NULL for all; "*" means that handler's range */
+    char consumer_type[16];
+    int64_t ranges; /* deleted or reduced */
+};
+
+/** USAGE for an unknown consumer. */
+enum status discard_missed_run(const struct operate_env *env,
+                               struct discard_missed *discard,
+                               struct diag *diag) MUST_CHECK;
+
+#endif
