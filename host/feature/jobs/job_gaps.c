@@ -4,6 +4,7 @@
  */
 #include "feature/jobs/job_gaps.h"
 
+#include "base/shell.h"
 #include "feature/jobs/job_gap_store.h"
 #include "feature/jobs/job_past.h"
 #include "model/typed/job_store.h"
@@ -233,25 +234,6 @@ static bool can_replay(const struct typed_env *env, const struct job_gap *gap,
            typed_find(env->types, text_of(gap->type))->recorded;
 }
 
-/* Appends an argument that a shell passes on unchanged. */
-static void append_word(struct buffer *out, const char *word)
-{
-    static const char plain[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.:/";
-
-    if (word[strspn(word, plain)] == '\0') {
-        buffer_append_string(out, word);
-        return;
-    }
-    buffer_append_char(out, '\'');
-    for (const char *c = word; *c != '\0'; c++)
-        if (*c == '\'')
-            buffer_append_string(out, "'\\''");
-        else
-            buffer_append_char(out, *c);
-    buffer_append_char(out, '\'');
-}
-
 static void append_time(struct buffer *out, const char *lead, int64_t time)
 {
     char text[CLOCK_TEXT_SIZE];
@@ -260,18 +242,29 @@ static void append_time(struct buffer *out, const char *lead, int64_t time)
     buffer_printf(out, " %s %s", lead, text);
 }
 
-static void append_replay(struct buffer *out, const struct job_gap *gap,
-                          const struct handler_found *found)
+static void append_command(struct buffer *out, const struct job_gap *gap,
+                           const char *listener)
 {
     buffer_printf(out, "; %s`moontide jobs replay ",
                   gap->until == 0 ? "after the deployment, " : "");
-    append_word(out, found->listener->name);
+    shell_append_word(out, text_of(listener));
     buffer_append_string(out, " --missing --type ");
-    append_word(out, gap->type);
+    shell_append_word(out, text_of(gap->type));
     append_time(out, "--since", gap->since);
     if (gap->until != 0)
         append_time(out, "--until", gap->until);
     buffer_append_string(out, "` creates them");
+}
+
+static void append_replay(struct buffer *out, const struct job_gap *gap,
+                          const struct handler_found *found)
+{
+    /* A replay refuses such an old period unless it has an end. */
+    if (gap->until == 0 && found->past.kept_since > gap->since)
+        buffer_append_string(out, "; after the deployment, `moontide status` "
+                                  "prints the replay that creates them");
+    else
+        append_command(out, gap, found->listener->name);
     if (gap->successor != NULL &&
         !job_past_has_name(&found->past, gap->successor))
         buffer_printf(out,

@@ -113,6 +113,17 @@ dialect.each(function(database)
       end
     end)
 
+    it("gets its command from status if the gap is older than jobs.keep", function()
+      miss_one()
+      app:configure 'clock_offset = "2h", jobs = { keep = "1h" }'
+      local text = plan(WELCOME)
+      assert.matches("`moontide status` prints the replay", text)
+      assert.not_matches("jobs replay", text)
+      deploy(WELCOME)
+      replay(gaps()[1])
+      assert.equal("1", (seen()))
+    end)
+
     it("has a note for seven days if its type is not recorded", function()
       local brief = listener("welcome", "Brief = note")
       deploy(brief, "", brief)
