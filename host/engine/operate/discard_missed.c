@@ -10,18 +10,25 @@ static enum status discard_source(struct missed_ranges *all,
                                   struct diag *diag)
 {
     const char *type = discard->event_type;
+    const struct aggregate_set chosen = aggregate_set_of(discard->aggregates,
+                                                         discard->naggregates);
     enum status status = missed_ranges_read_all(all, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
-        struct missed_range *range = &all->list[i];
+        struct missed_range *r = &all->list[i];
 
-        if (type == NULL || text_equal(range->type, text_of(type)))
-            status = missed_range_delete(all, range, diag);
-        else if (range->phase != MISSED_INEXACT &&
-                 missed_range_exclude(range, text_of(type), all->arena))
-            status = missed_range_put(all, range, diag);
-        else
+        if (aggregate_set_is_empty(
+                aggregate_set_both(r->aggregates, chosen, all->arena)))
             continue;
+        /* Only a narrowed range ends aggregate by aggregate. */
+        if (type == NULL || text_equal(r->type, text_of(type)))
+            r->aggregates = r->narrowed ? aggregate_set_minus(
+                                              r->aggregates, chosen, all->arena)
+                                        : (struct aggregate_set){.count = 0};
+        else if (r->phase == MISSED_INEXACT ||
+                 !missed_range_exclude(r, text_of(type), all->arena))
+            continue;
+        status = missed_range_put(all, r, diag);
         discard->ranges++;
     }
     return status;

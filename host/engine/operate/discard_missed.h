@@ -7,10 +7,12 @@
 
 #include "engine/operate/operate.h"
 
-/** The caller sets the first two members. */
+/** The caller sets the members before `consumer_type`. */
 struct discard_missed {
     const char *consumer;
     const char *event_type; /* NULL for all; "*" means that handler's range */
+    const struct text *aggregates; /* none mean all */
+    size_t naggregates;
     char consumer_type[16];
     int64_t ranges; /* deleted or reduced */
 };

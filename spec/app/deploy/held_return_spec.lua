@@ -1,7 +1,9 @@
 -- A listener that returns in the deployment that removes its replacement waits for an operator.
 -- Tags: #wide
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local moves = require "spec.support.moves"
+local process = require "spec.support.process"
 
 local FIRST, REPLACEMENT = 'on("x", "B")', 'on("y", "B")'
 
@@ -51,6 +53,20 @@ dialect.each(function(database)
         t:run 'on("x", "B", { renamed_from = false })'
         assert.equal(32, t:seen_by "x")
       end)
+    end)
+
+    it("stops the replacement on an old host, so that the printed seek stays right", function()
+      replace()
+      local old = await.running(t.app, "run", "--workers", "1")
+      local later = 'on("x", "B C")'
+      t:write(later)
+      assert.not_matches("seek x", t.app:expect(3, "plan").out)
+      t:run(later, 1)
+      t:append "B"
+      process.wait_until(function() return old:err():find "is stalled" or t:seen_by "y" > 8 end, 60, "the old host")
+      t.app:ok("seek", "x", t.app:ok("plan"):match "seek x (%d+)")
+      t:run(later)
+      assert.same({ 16, 8 }, { t:seen_by "x", t:seen_by "y" })
     end)
 
     it("is not released by a change to start = now #slow", function()

@@ -88,6 +88,32 @@ dialect.each(function(database)
       assert.equal(8, letters())
     end)
 
+    it("keeps the record of an absent aggregate through that command, whatever its name is #slow", function()
+      local function on(types, aggregates) return ('on("-x", %q, { aggregates = { %s } })'):format(types, aggregates) end
+      local all, back = on("A B", '"order", "invoice"'), on("A B", '"order"')
+      t:run(all)
+      t:apply(on("A B C", '"order"'), "B:invoice")
+      t:apply(on("A", '"order"'), "B")
+      local command = plan(back):match "`moontide (discard%-missed [^`]*)`"
+      assert.equal(0, t.app:exec("sh", "-c", '"$0" ' .. command, folder.program).code)
+      t:apply(back, "B:invoice")
+      assert.equal(0, letters())
+      assert.matches("further aggregates of 'B' again", plan(all))
+      t:run(all)
+      assert.equal(16, letters())
+    end)
+
+    it("gets the exact gap back from a listener whose partitions were apart", function()
+      local idle = ', on("y", "C")'
+      t:run(BOTH .. idle)
+      t:apply(ONE .. idle, "B B")
+      t.app.db:execute [[UPDATE CONSUMER_CHECKPOINTS SET position = 4 WHERE partition_no < 2
+        AND consumer_id IN (SELECT id FROM CONSUMERS WHERE consumer_name = 'y')]]
+      t:apply(ONE .. ', on("y", "B C")', "B")
+      assert.is_true(t:seen_by "y" > 8)
+      recover(BOTH .. idle, 24 - t:seen_by "y")
+    end)
+
     it('can be discarded for one type of "*", or for all #slow', function()
       remove('on("x", "*")')
       t:append "C D"
@@ -128,7 +154,7 @@ dialect.each(function(database)
 
       before_each(function()
         remove()
-        assert.matches("'y' does not get the events of type 'B' between positions 9 and 24", plan(OTHER))
+        assert.matches("'y' does not get the events of type 'B'[^\n]* between positions 9 and 24", plan(OTHER))
         t:apply(OTHER, "B")
         assert.equal(0, letters())
       end)

@@ -227,6 +227,19 @@ dialect.each(function(database)
       assert.equal(0, seen "Refunded")
     end)
 
+    it("keeps that record for as long as the restarted host runs #slow", function()
+      local function recorded_at()
+        return tonumber(app.db:value("SELECT value FROM MOONTIDE_STATE WHERE kind = 'passed-type'"):match "@(%d+)")
+      end
+      app:configure(CONFIG .. ', deploy = { keep_missed = "30s" }')
+      roll_out(BOTH, PAID)
+      local removed_at = recorded_at()
+      start "old"
+      local started_at = recorded_at()
+      assert.is_true(started_at > removed_at)
+      wait(function() return recorded_at() > started_at end)
+    end)
+
     it("lets a listener with another key function wait for that host #slow", function()
       roll_out(BOTH, listener("Paid = note", "key = function(e) return 'other' .. e.key end"))
       start "old"

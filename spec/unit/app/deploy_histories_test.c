@@ -417,10 +417,12 @@ static void read_plan(struct step *s, const struct taker *t, int64_t *seek)
     for (size_t i = 0; i < repeats.count; i++) {
         const struct repeat *r = &repeats.list[i];
 
-        if (r->holds)
+        if (r->holds) {
             *seek = r->upto;
-        else
+            named(s, r->other->name.name)->retired = true;
+        } else {
             w->named_twice |= events_of(r->type, r->first - 1, r->upto);
+        }
     }
 }
 

@@ -120,6 +120,30 @@ static enum status record(const struct state_table *state,
     return status;
 }
 
+/* Old hosts must not run the replacement past the position that is stored. */
+static enum status stop_replacements(const struct deployment *deployment,
+                                     const struct moves *m,
+                                     const struct party *p,
+                                     struct repeats *repeats, struct diag *diag)
+{
+    bool stopped = false;
+    enum status status = repeats_find(m, p, repeats, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < repeats->count; i++) {
+        const struct party *other = repeats->list[i].other;
+
+        if (!repeats->list[i].holds)
+            continue;
+        stopped = true;
+        status = checkpoint_lock_all(deployment->app->db, other->row.id, diag);
+        if (status == STATUS_OK)
+            status = stop_giver(deployment, other, diag);
+    }
+    /* A batch may have committed during the wait for the locks. */
+    return status == STATUS_OK && stopped ? repeats_find(m, p, repeats, diag)
+                                          : status;
+}
+
 /* Holds a returning consumer, or releases one that now denies moves. */
 static enum status hold_returning(const struct activations *all,
                                   const struct moves *m, const struct party *p,
@@ -129,7 +153,8 @@ static enum status hold_returning(const struct activations *all,
     const int64_t now = clock_now(&app->clock);
     struct repeats repeats;
     bool changed = false;
-    enum status status = repeats_find(m, p, &repeats, diag);
+    enum status status = stop_replacements(all->deployment, m, p, &repeats,
+                                           diag);
 
     for (size_t i = 0; status == STATUS_OK && i < repeats.count; i++) {
         const struct repeat *r = &repeats.list[i];

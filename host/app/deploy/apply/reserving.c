@@ -105,6 +105,20 @@ static enum status will_continue(struct survey *survey, const struct subject *s,
     return status;
 }
 
+static bool may_pass(const struct subject *s)
+{
+    const enum declaration_kind kind = s->change.declaration->kind;
+
+    return !s->rekeys &&
+           (kind == DECLARATION_LISTENER || kind == DECLARATION_ROUTE);
+}
+
+static bool is_recording(const struct moves *m, const struct missed_range *r)
+{
+    return r->phase == MISSED_OPEN && missed_range_is_ordinary(r) &&
+           !missed_rules_is_expired(m, r);
+}
+
 /* Leaves out the aggregates whose missed events would become dead letters. */
 static enum status subtract_recorded(struct survey *survey,
                                      const struct subject *s,
@@ -123,8 +137,7 @@ static enum status subtract_recorded(struct survey *survey,
     for (size_t i = 0; i < ranges.count; i++) {
         const struct missed_range *r = &ranges.list[i];
 
-        if (missed_range_is_ordinary(r) && r->phase == MISSED_OPEN &&
-            missed_range_covers(r, type) && !missed_rules_is_expired(m, r))
+        if (is_recording(m, r) && missed_range_covers(r, type))
             *rest = aggregate_set_minus(*rest, r->aggregates, m->arena);
     }
     return status;
@@ -135,8 +148,6 @@ static enum status must_reserve(struct survey *survey, const struct subject *s,
 {
     const struct moves *m = &survey->moves;
     const struct declaration *d = s->change.declaration;
-    const bool may_pass = !s->rekeys && (d->kind == DECLARATION_LISTENER ||
-                                         d->kind == DECLARATION_ROUTE);
     enum status status = STATUS_OK;
 
     *must = false;
@@ -145,7 +156,7 @@ static enum status must_reserve(struct survey *survey, const struct subject *s,
             scope_declared(d, d->sources[i]),
             moves_unmoved(m, d, type, d->sources[i]), m->arena);
 
-        if (may_pass)
+        if (may_pass(s))
             status = subtract_recorded(survey, s, d->sources[i], type, &rest,
                                        diag);
         *must |= !aggregate_set_is_empty(rest);
@@ -205,8 +216,46 @@ static enum status store(struct survey *survey, const struct subject *s,
     return status == STATUS_OK ? db_commit(app->db, NULL, diag) : status;
 }
 
-enum status reserving_store(struct application *app, const char *instance,
-                            struct diag *diag)
+/* The consumer does not wait, so its ranges must outlast this host's request.
+ */
+static enum status renew(struct survey *survey, const struct subject *s,
+                         struct diag *diag)
+{
+    const struct declaration *d = s->change.declaration;
+    const struct moves *m = &survey->moves;
+    struct db *db = s->change.app->db;
+    struct consumer_row row;
+    enum status status;
+
+    if (!may_pass(s))
+        return STATUS_OK;
+    db_rollback(db);
+    status = db_begin(db, diag);
+    if (status == STATUS_OK)
+        status = checkpoint_lock_all(db, s->former.owner.consumer_id, diag);
+    if (status == STATUS_OK)
+        status = registry_read(db, &s->name, &row, diag);
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
+        struct missed_ranges all = {&survey->known.state, &row, d->sources[i],
+                                    .arena = m->arena};
+
+        status = missed_ranges_read(&all, false, diag);
+        for (size_t r = 0; status == STATUS_OK && r < all.count; r++) {
+            struct missed_range *range = &all.list[r];
+
+            if (!is_recording(m, range) ||
+                !(missed_range_is_wildcard(range) ||
+                  type_change_handles(d, range->type)))
+                continue;
+            range->removed_at = m->now;
+            status = missed_range_put(&all, range, diag);
+        }
+    }
+    return status == STATUS_OK ? db_commit(db, NULL, diag) : status;
+}
+
+static enum status survey_all(struct application *app, const char *instance,
+                              subject_fn fn, struct diag *diag)
 {
     const struct deployment deployment = {.app = app, .script = app->script};
     struct survey survey = {
@@ -218,9 +267,20 @@ enum status reserving_store(struct application *app, const char *instance,
     if (status == STATUS_OK)
         status = activations_find_moves(&survey.known, &survey.moves, diag);
     if (status == STATUS_OK)
-        status = each_subject(&survey, store, diag);
+        status = each_subject(&survey, fn, diag);
     activations_free(&survey.known);
     return status;
+}
+
+enum status reserving_store(struct application *app, const char *instance,
+                            struct diag *diag)
+{
+    return survey_all(app, instance, store, diag);
+}
+
+enum status reserving_renew(struct application *app, struct diag *diag)
+{
+    return survey_all(app, NULL, renew, diag);
 }
 
 static enum status check(struct survey *survey, const struct subject *s,

@@ -11,6 +11,10 @@
 enum status reserving_store(struct application *app, const char *instance,
                             struct diag *diag) MUST_CHECK;
 
+/** Restarts deploy.keep_missed for the ranges that replace a reservation. */
+enum status reserving_renew(struct application *app,
+                            struct diag *diag) MUST_CHECK;
+
 /** Sets *obeyed unless a working consumer with another key still has several
  * workers, or partitions at different positions. */
 enum status reserving_is_obeyed(struct application *app, bool *obeyed,

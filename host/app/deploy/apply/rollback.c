@@ -26,6 +26,7 @@
 #include "engine/rows/reservation.h"
 
 #define POLLS_PER_LEASE 10
+#define RENEWALS        10 /* within deploy.keep_missed */
 
 int64_t rollback_interval(const struct application *app)
 {
@@ -66,6 +67,20 @@ static bool count_silence(const struct application *app, struct rollback *r,
            (later->heard_at == 0 || r->silent_us >= 3 * beat);
 }
 
+static enum status renew(struct application *app, struct rollback *r,
+                         struct diag *diag)
+{
+    const int64_t keep = app->settings->deploy_keep_missed_us;
+    enum status status;
+
+    if (!r->reserves || keep == 0 || clock_monotonic() < r->renew_at)
+        return STATUS_OK;
+    status = reserving_renew(app, diag);
+    if (status == STATUS_OK)
+        r->renew_at = clock_monotonic() + keep / RENEWALS;
+    return status;
+}
+
 static enum status pursue(struct activations *known, struct rollback *r,
                           bool *due, struct diag *diag)
 {
@@ -82,6 +97,8 @@ static enum status pursue(struct activations *known, struct rollback *r,
     if (status == STATUS_OK)
         status = later_hosts_read(app, &known->state, &known->manifest,
                                   &known->release, &later, diag);
+    if (status == STATUS_OK)
+        status = renew(app, r, diag);
     if (status != STATUS_OK)
         return status;
     *due = count_silence(app, r, &later, elapsed);

@@ -16,6 +16,7 @@ struct rollback {
     bool watches;      /* it counts towards deploy.abandon_after */
     int64_t newest;    /* as of the last poll; see struct release */
     int64_t polled_at; /* monotonic; 0 restarts the wait */
+    int64_t renew_at;  /* monotonic; see reserving_renew */
     int64_t silent_us;
     int64_t heard_at; /* the newer hosts' last sign of life, or 0 */
     char owners[DIGEST_LEN +

@@ -464,8 +464,8 @@ enum status handover_find_gap(const struct taker *t, const struct move *move,
     enum status status;
 
     *gap = (struct handover_gap){.first = 1};
-    if (move->owed || move->doubtful || (p->is_new && !p->d->starts_now) ||
-        !progress_can_search(ranges.source))
+    if (move->owed || move->earlier == NULL || move->doubtful ||
+        (p->is_new && !p->d->starts_now) || !progress_can_search(ranges.source))
         return STATUS_OK;
     status = read_giver(t->moves, &h, diag);
     if (status == STATUS_OK && h.from.subscribed)
@@ -473,7 +473,11 @@ enum status handover_find_gap(const struct taker *t, const struct move *move,
     if (status != STATUS_OK || !h.from.subscribed ||
         has_letters(&ranges, move->type))
         return status;
-    status = facts->runs(facts->self, &p->name, &runs, diag);
+    /* A handover uses only the highest of these checkpoints. */
+    status = facts->read(facts->self, &h.from, move->from->row.id, diag);
+    left_type_checkpoints(move->earlier, ranges.source, &h.from.checkpoints);
+    if (status == STATUS_OK)
+        status = facts->runs(facts->self, &p->name, &runs, diag);
     /* Running hosts have passed more events than they have saved. */
     gap->upto = t->targets[source] == NULL || runs
                     ? h.from.mark.end

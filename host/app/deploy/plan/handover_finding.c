@@ -130,8 +130,8 @@ static enum status name_gaps(struct plan *plan, const struct taker *t,
             plan_add(
                 plan, CHANGE_MOVED, d->name,
                 "%s:%d: %s '%s' does not get the events of type '" TEXT_FORMAT
-                "' between positions %lld and %lld of %s, which came after "
-                "'%s' had lost that handler",
+                "' that it has passed by then; they lie between positions %lld "
+                "and %lld of %s, and came after '%s' had lost that handler",
                 d->file, d->line, t->party->name.type, d->name,
                 TEXT_ARGS(move->type), (long long)gap.first,
                 (long long)gap.upto, d->sources[i], move->from->name.name);
@@ -153,12 +153,16 @@ static void name_repeat(struct plan *plan, const struct party *p,
     const struct declaration *d = p->d;
     struct buffer remedy = BUFFER_EMPTY;
 
-    buffer_append_string(&remedy,
-                         r->holds ? "the deployment halts it; to skip all "
-                                    "events up to there, then run "
-                                  : "to skip all events up to there, pause it "
-                                    "and run ");
-    write_seek(d, r->source, r->upto, &remedy);
+    buffer_printf(&remedy,
+                  "%sto skip the events of all its types up to there, %s",
+                  r->holds ? "the deployment halts it; " : "",
+                  r->holds ? "then run " : "pause it and run ");
+    /* The other consumer stops only with the deployment. */
+    if (r->holds && r->other->runs)
+        buffer_append_string(&remedy,
+                             "the seek that `moontide plan` prints afterwards");
+    else
+        write_seek(d, r->source, r->upto, &remedy);
     if (r->holds)
         buffer_printf(&remedy,
                       "; to apply them, run `moontide resume %s --accept`",

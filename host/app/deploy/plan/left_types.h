@@ -21,7 +21,7 @@ struct left_actions {
 /** `takers` has the judged handovers of each party, in the same order. */
 enum status left_types_decide(const struct moves *moves,
                               const struct taker *takers,
-                              struct left_actions *actions,
+                              struct left_actions *all,
                               struct diag *diag) MUST_CHECK;
 
 #endif

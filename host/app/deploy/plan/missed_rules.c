@@ -209,13 +209,12 @@ void missed_rules_open(struct missed_holder *h, const struct party *p,
 
 /* --- closing -------------------------------------------------------------- */
 
-/* The last position that an open range can include. */
-static int64_t limit_of(const struct missed_holder *h,
-                        const struct missed_range *range)
+/* Whether the type moves back from the consumer that had gained it. */
+static bool ends_at_taker(const struct missed_holder *h,
+                          const struct missed_range *range)
 {
-    const struct checkpoints *taken = &range->returned.at;
-
-    for (size_t i = 0; taken->partitions > 0 && i < h->moves->count; i++) {
+    for (size_t i = 0; range->returned.at.partitions > 0 && i < h->moves->count;
+         i++) {
         const struct move *move = &h->moves->list[i];
 
         if (strcmp(move->to->d->name, h->d->name) == 0 &&
@@ -223,9 +222,9 @@ static int64_t limit_of(const struct missed_holder *h,
             (missed_range_covers(range, move->type) ||
              text_equal(move->type, DECLARATION_ANY_TYPE)) &&
             !aggregate_set_is_empty(moved_part(h, move, range)))
-            return checkpoints_lowest(taken);
+            return true;
     }
-    return range->upto;
+    return false;
 }
 
 /* Stores the range as a closed one of the consumer that has the handler. */
@@ -241,11 +240,11 @@ static void add_closed(struct missed_holder *to, struct missed_range range)
     for (size_t i = 0; i < sizeof(special) / sizeof(*special); i++)
         if (d->nstored > 0 && !declaration_reads(d, special[i]))
             missed_range_exclude(&range, special[i], to->moves->arena);
-    if (range.phase == MISSED_OPEN) {
-        range.upto = limit_of(to, &range);
+    if (range.phase == MISSED_OPEN && ends_at_taker(to, &range))
+        range.upto = checkpoints_highest(&range.returned.at);
+    else if (range.phase == MISSED_OPEN)
         range.returned = (struct missed_edge){dropped_types_key(d),
                                               to->checkpoints};
-    }
     if (range.upto > checkpoints_highest(&to->checkpoints))
         range.upto = checkpoints_highest(&to->checkpoints);
     range.phase = MISSED_CLOSED;
@@ -377,7 +376,8 @@ void missed_rules_follow(struct missed_holder *from, struct missed_holder *to,
         } else if (!move->owed) {
             part.narrowed = true;
             if (part.returned.at.partitions == 0)
-                part.returned.at = to->checkpoints;
+                part.returned = (struct missed_edge){dropped_types_key(to->d),
+                                                     to->checkpoints};
             put_new(from, part);
         }
         /* The aggregates that the taker lacks remain with the giver. */

@@ -23,6 +23,6 @@ struct repeats {
 
 /** The list lives in the arena of `moves`. */
 enum status repeats_find(const struct moves *moves, const struct party *party,
-                         struct repeats *repeats, struct diag *diag) MUST_CHECK;
+                         struct repeats *all, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -3,9 +3,7 @@
 #include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/plan/missed_rules.h"
-
-#define PLAIN                                                                  \
-    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-"
+#include "base/shell.h"
 
 /* The missed events of one type. */
 struct passed {
@@ -14,33 +12,45 @@ struct passed {
     bool is_certain; /* one of them was found */
 };
 
-static void write_word(const char *word, struct buffer *text)
+/* The command must leave the ranges of the aggregates that stay absent. */
+static void write_command(const struct declaration *d, struct text type,
+                          struct buffer *out)
 {
-    const bool quotes = word[strspn(word, PLAIN)] != '\0';
+    const bool looks_like_option = *d->name == '-';
 
-    buffer_append_string(text, quotes ? " '" : " ");
-    for (; *word != '\0'; word++)
-        if (*word == '\'')
-            buffer_append_string(text, "'\\''");
-        else
-            buffer_append_char(text, *word);
-    buffer_append_string(text, quotes ? "'" : "");
+    buffer_append_string(out, "moontide discard-missed ");
+    if (!looks_like_option) {
+        shell_append_word(out, text_of(d->name));
+        buffer_append_char(out, ' ');
+    }
+    buffer_append_string(out, "--type ");
+    shell_append_word(out, type);
+    for (size_t i = 0; i < d->naggregates; i++) {
+        buffer_append_string(out, " --aggregate ");
+        shell_append_word(out, d->aggregates[i]);
+    }
+    if (looks_like_option) {
+        buffer_append_string(out, " -- ");
+        shell_append_word(out, text_of(d->name));
+    }
 }
 
-static void announce(struct plan *plan, const struct declaration *d,
-                     const struct passed *passed, const char *title)
+static void announce(struct plan *plan, const struct party *p,
+                     const struct declaration *d, const struct passed *passed,
+                     const char *title)
 {
     struct buffer command = BUFFER_EMPTY;
 
-    buffer_append_string(&command, "moontide discard-missed");
-    write_word(d->name, &command);
-    buffer_append_string(&command, " --type");
-    write_word(passed->type.data, &command);
+    write_command(d, passed->type, &command);
     plan_add(plan, CHANGE_UNHANDLED, d->name,
-             "%s handles '%s' again, and %s passed such events without a "
+             "%s handles %s'%s' again, and %s passed such events without a "
              "handler, between positions %lld and %lld of %s; they become dead "
              "letters%s; if they need no handler, first run `%s`",
-             title, passed->type.data, passed->is_certain ? "has" : "may have",
+             title,
+             dropped_types_was_read(&p->former, passed->type)
+                 ? "further aggregates of "
+                 : "",
+             passed->type.data, passed->is_certain ? "has" : "may have",
              (long long)passed->first, (long long)passed->upto, d->source,
              d->kind == DECLARATION_SAGA
                  ? ", and its deadlines will not wait for them"
@@ -136,7 +146,7 @@ enum status returning_inspect(struct plan *plan, const struct party *p,
             action->deletes = true; /* each type gets one finding */
         }
         if (status == STATUS_OK && passed.upto > 0)
-            announce(plan, s->d, &passed, title);
+            announce(plan, p, s->d, &passed, title);
     }
     return status;
 }

@@ -55,6 +55,11 @@ static const struct op_param discard_params[] = {
     {.name = "type",
      .argument = "TYPE",
      .doc = "only the events of this type (default: all types)"},
+    {.name = "aggregate",
+     .argument = "TYPE",
+     .repeated = true,
+     .doc = "of the aggregates that the consumer has lost, only this one; "
+            "repeatable"},
     {.name = NULL},
 };
 
@@ -287,10 +292,13 @@ static void discard_members(struct result *r, const void *value)
 static enum status run_discard(struct op_call *call, struct diag *diag)
 {
     struct discard_missed *discard = op_data(call, sizeof(*discard));
+    struct text *aggregates = NULL;
     enum status status;
 
     *discard = (struct discard_missed){op_text(call, "consumer"),
                                        .event_type = op_text(call, "type")};
+    op_texts(call, "aggregate", &aggregates, &discard->naggregates);
+    discard->aggregates = aggregates;
     status = discard_missed_run(&call->env, discard, diag);
     call->missing = status == STATUS_USAGE;
     return status;
