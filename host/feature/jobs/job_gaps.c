@@ -259,12 +259,11 @@ static void append_command(struct buffer *out, const struct job_gap *gap,
 static void append_replay(struct buffer *out, const struct job_gap *gap,
                           const struct handler_found *found)
 {
-    /* A replay refuses such an old period unless it has an end. */
-    if (gap->until == 0 && found->past.kept_since > gap->since)
-        buffer_append_string(out, "; after the deployment, `moontide status` "
-                                  "prints the replay that creates them");
-    else
-        append_command(out, gap, found->listener->name);
+    append_command(out, gap, found->listener->name);
+    /* Without an end, a replay refuses events whose jobs it cannot find. */
+    if (gap->until == 0)
+        buffer_append_string(out, "; if that is refused, `moontide status` "
+                                  "prints the replay with the gap's end");
     if (gap->successor != NULL &&
         !job_past_has_name(&found->past, gap->successor))
         buffer_printf(out,
