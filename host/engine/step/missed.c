@@ -357,12 +357,23 @@ enum status missed_step(struct consumer *c, int64_t key, bool *worked,
     return status;
 }
 
-static bool is_absent(const struct missed_ranges *ranges, struct text type)
+/* After an ordinary deployment, other rows fail as their on_error says. */
+static bool must_keep(const struct missed_ranges *ranges,
+                      const struct undelivered_row *row)
 {
-    for (size_t i = 0; i < ranges->count; i++)
-        if (ranges->list[i].phase == MISSED_OPEN &&
-            missed_range_covers(&ranges->list[i], type))
+    const struct text prefix = TEXT_LITERAL(CLASS ":");
+    const bool was_missed = row->reason.len >= prefix.len &&
+                            memcmp(row->reason.data, prefix.data, prefix.len) ==
+                                0;
+
+    for (size_t i = 0; i < ranges->count; i++) {
+        const struct missed_range *r = &ranges->list[i];
+
+        if (r->phase == MISSED_OPEN &&
+            missed_range_covers(r, row->message.type) &&
+            (was_missed || !missed_range_is_ordinary(r)))
             return true;
+    }
     return false;
 }
 
@@ -396,8 +407,7 @@ enum status missed_mark_rows(struct consumer *c, struct undelivered_row *rows,
     if (status == STATUS_OK)
         status = missed_ranges_read(&ranges, false, diag);
     for (; i < count; i++)
-        if (lacks_handler(c, &rows[i]) &&
-            is_absent(&ranges, rows[i].message.type))
+        if (lacks_handler(c, &rows[i]) && must_keep(&ranges, &rows[i]))
             rows[i].damage = failure;
     return status;
 }

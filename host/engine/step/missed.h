@@ -15,8 +15,9 @@ bool missed_is_due(const struct consumer *consumer);
 enum status missed_step(struct consumer *consumer, int64_t key, bool *worked,
                         struct diag *diag) MUST_CHECK;
 
-/** In a batch of retries: gives `damage` to each row whose handler a deployment
- * has removed, so that it becomes a dead letter. */
+/** In a batch of retries: gives `damage` to each row whose handler a rollback
+ * has removed, so that it becomes a dead letter. So does a missed event whose
+ * handler is absent again. */
 enum status missed_mark_rows(struct consumer *consumer,
                              struct undelivered_row *rows, size_t count,
                              struct diag *diag) MUST_CHECK;

@@ -138,13 +138,14 @@ dialect.each(function(database)
       end)
     end
 
-    it("keeps the events that are retried without it, and halts nothing", function()
-      t:apply('on("x", "A B", { fails = "B", on_error = "dead_letter" })', "B")
+    it("keeps its dead letters if they are retried while it is absent again, and halts nothing", function()
+      remove()
+      t:run(BOTH)
       t:append "B"
-      assert.matches("some are waiting; they become dead letters if the handler returns", plan(ONE))
-      t:run(ONE)
+      assert.matches("some are waiting; they become dead letters if the handler returns", plan 'on("x", "A C")')
+      t:run 'on("x", "A C")'
       t.app:ok("dead-letters", "retry", "--consumer", "x")
-      t:run(ONE)
+      t:run 'on("x", "A C")'
       assert.equal(8, letters())
       recover(BOTH, 16)
     end)

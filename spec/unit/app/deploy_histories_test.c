@@ -543,7 +543,7 @@ static void catch_up(struct world *w, struct listener *l)
 
         if (!waits && (at <= l->checkpoint || (l->skipped & bit(at))))
             continue;
-        /* A waiting message without a handler becomes a dead letter. */
+        /* A waiting message without a handler fails, and so stays visible. */
         w->outcomes[at] += waits || (l->types >> type_at(at) & 1);
     }
     l->waiting = 0;
