@@ -198,10 +198,20 @@ WHERE reason LIKE '%simulated refusal%';
 -- Older scripts that start while no newer host runs are a rollback, which may pass the newer event type.
 CREATE TEMP TABLE rollbacks (place INTEGER PRIMARY KEY);
 
+-- A recovering worker counts an attempt in advance. If a refusal then outlasts its lease, the next owner sees a crash.
+CREATE TABLE counts_taken_over (consumer TEXT, place INTEGER);
+CREATE TRIGGER note_counts AFTER UPDATE OF instance_id ON partition_ownership
+WHEN old.instance_id NOT NULL AND new.instance_id NOT NULL AND new.instance_id <> old.instance_id BEGIN
+  INSERT INTO counts_taken_over SELECT consumer_name, message_position
+  FROM consumer_undelivered_messages JOIN consumers ON consumers.id = consumer_id
+  WHERE consumer_name = new.consumer_name AND partition_no = new.partition_no AND failure_reason LIKE 'crash:%';
+END;
+
 -- Other faults can look like the crash of a worker, which counts as an attempt.
 CREATE TEMP VIEW "always: a refusal of the database uses no attempt" AS
 SELECT consumer, n, attempt FROM notes JOIN events USING (n)
 WHERE attempt > 1 + (member(payload, 'flaky') AND consumer IN ('relay', 'work')) AND member(payload, 'needs') = 1
+  AND (consumer, n) NOT IN (SELECT consumer, n FROM counts_taken_over JOIN events USING (place))
   AND NOT EXISTS (SELECT 1 FROM failovers) AND NOT EXISTS (SELECT 1 FROM rollbacks)
   AND NOT EXISTS (SELECT 1 FROM faults WHERE kind NOT IN ('deny', 'disk-full', 'read-only'));
 
