@@ -89,7 +89,9 @@ dialect.each(function(database)
     end)
 
     it("keeps the record of an absent aggregate through that command, whatever its name is #slow", function()
-      local function on(types, aggregates) return ('on("-x", %q, { aggregates = { %s } })'):format(types, aggregates) end
+      local function on(types, aggregates)
+        return ('on("-x", %q, { aggregates = { %s } })'):format(types, aggregates)
+      end
       local all, back = on("A B", '"order", "invoice"'), on("A B", '"order"')
       t:run(all)
       t:apply(on("A B C", '"order"'), "B:invoice")
