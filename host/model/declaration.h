@@ -84,6 +84,9 @@ struct delivery_rule {
     int64_t max_age_us;
     const struct text *former; /* former names, from renamed_from */
     size_t nformer;
+    /* The saga and step whose `call` the listener runs, or NULL. Such a
+     * listener handles no event type. */
+    const char *saga, *step;
 };
 
 #define DECLARATION_ASSOCIATION_VALUE_MAX 200

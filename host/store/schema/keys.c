@@ -65,6 +65,7 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_ARCHIVED_TYPES] = {"archive_id, aggregate_type, event_type"},
     [TABLE_ARCHIVED_EVENTS] = {"event_id"},
     [TABLE_SAGA_REVISIONS] = {"instance_id"},
+    [TABLE_SAGA_ROUNDS] = {"message_id"},
     [TABLE_TYPED_TYPES] = {"event_type"},
     [TABLE_REBUILDS] = {"projection"},
     [TABLE_INBOX_SOURCES] = {"inbox_name"},

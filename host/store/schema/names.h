@@ -107,7 +107,9 @@
       "event-store")                                                           \
     X(ARCHIVED_EVENTS, "archived_events_table", "MOONTIDE_ARCHIVED_EVENTS",    \
       "event-store")                                                           \
-    X(SAGA_REVISIONS, "saga_revisions_table", "MOONTIDE_SAGA_REVISIONS", "saga")
+    X(SAGA_REVISIONS, "saga_revisions_table", "MOONTIDE_SAGA_REVISIONS",       \
+      "saga")                                                                  \
+    X(SAGA_ROUNDS, "saga_rounds_table", "MOONTIDE_SAGA_ROUNDS", "saga")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,
