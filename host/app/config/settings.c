@@ -4,6 +4,7 @@
 #include "app/config/settings_files.h"
 #include "app/config/settings_key.h"
 #include "app/config/settings_origins.h"
+#include "app/config/settings_unknown.h"
 #include "app/config/settings_value.h"
 
 #include "app/config/config_change.h"
@@ -250,7 +251,7 @@ static enum status take_entry(void *arg, const struct table_entry *entry,
     if (settings_connector_has_key(entry->key))
         return settings_connector_take(load->settings, entry, load->where,
                                        diag);
-    return settings_key_unknown(load->where, entry, diag);
+    return settings_unknown_check(load->where, entry, diag);
 }
 
 static enum status take_text(struct load *load, const struct settings_key *key,

@@ -1,7 +1,6 @@
 /*
- * Settings key -- the table of configuration keys, and the errors for unknown
- * ones. Like settings_value.h and settings_origins.h, it is private to the
- * settings.
+ * Settings key -- the table of configuration keys. Like settings_value.h and
+ * settings_origins.h, it is private to the settings.
  */
 #ifndef HOST_APP_CONFIG_SETTINGS_KEY_H
 #define HOST_APP_CONFIG_SETTINGS_KEY_H
@@ -47,15 +46,5 @@ extern const struct settings_key settings_keys[];
 
 /** Finds a key by name, or returns NULL. */
 const struct settings_key *settings_key_find(const char *name);
-
-/**
- * Handles an entry that matches no key. OK if the entry is an empty table that
- * groups known keys. Otherwise CONFIG: the entry is a table where a value is
- * expected, or an unknown key (the error suggests the closest key). `where`
- * starts the message.
- */
-enum status settings_key_unknown(const char *where,
-                                 const struct table_entry *entry,
-                                 struct diag *diag) MUST_CHECK;
 
 #endif
