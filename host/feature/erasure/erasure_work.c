@@ -396,6 +396,20 @@ enum status erasure_work_has_table(struct erasure_work *work, const char *table,
                              diag);
 }
 
+bool erasure_work_has_calls(const struct erasure_work *work,
+                            const char *saga_type)
+{
+    const struct event_types *types = script_event_types(work->app->script);
+
+    for (size_t i = 0; i < types->nlisteners; i++) {
+        const char *saga = types->listeners[i].delivery.saga;
+
+        if (saga != NULL && (saga_type == NULL || strcmp(saga, saga_type) == 0))
+            return true;
+    }
+    return false;
+}
+
 struct db_sql erasure_work_sql(struct erasure_work *work,
                                enum sql_statement statement, const char *source)
 {

@@ -260,4 +260,8 @@ enum status erasure_work_update(struct erasure_work *work, const char *table,
                                 const char *column, struct text value,
                                 struct diag *diag) MUST_CHECK;
 
+/** Whether a step of this saga has a `call`. NULL stands for any saga. */
+bool erasure_work_has_calls(const struct erasure_work *work,
+                            const char *saga_type);
+
 #endif

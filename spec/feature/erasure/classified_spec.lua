@@ -54,6 +54,7 @@ local TABLES = {
   saga_deadlines = { erased = "payload_json metadata_json failure_reason", key = "saga_id",
     host = "saga_type name status" },
   saga_revisions = {},
+  saga_rounds = { erased = "message_json metadata_json result_json note", host = "step_name state outcome problem" },
   saga_instances = { erased = "state_json saga_id", host = "saga_type" },
   saga_steps = { erased = "message_json failure_reason", key = "saga_id", host = "saga_type step_name state" },
   schedules = { erased = "last_error", host = "schedule_name definition former wanted timing event_type former_name" },

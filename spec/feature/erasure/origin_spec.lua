@@ -95,6 +95,30 @@ dialect.each(function(database)
     assert.same({ cents = 5, name = "***" }, json.decode(texts("state_json", "SAGA_INSTANCES")[1]))
   end)
 
+  it("erases the rounds of the subject's saga once it awaits nothing, and those that have no saga", function()
+    rig = erasure.start(database, MAIL .. [[add(moontide.saga "order" { id = moontide.by "order", starts = { "Named" },
+      steps = { { name = "pay", to = "mail", command = "Pay", timeout = "1h", succeeds = "Paid", pivot = true } } })]])
+    rig:append("C-1", "Named", { customer = "C-1", name = "Ann Lee", order = "O-1" })
+    rig:append("C-2", "Named", { customer = "C-2", name = "Bob", order = "O-2" })
+    drain()
+    rig.app.db:execute [[INSERT INTO MOONTIDE_SAGA_ROUNDS (message_id, instance_id, step_name, message_json,
+        metadata_json, result_json, note)
+      SELECT command_id, instance_id, 'pay', '{"to":"Ann Lee"}', '{"by":"Ann Lee"}', '{"dear":"Ann"}', 'rang Ann Lee'
+        FROM SAGA_STEPS WHERE saga_id = 'O-1'
+      UNION ALL SELECT id, id, 'pay', '{"customer":"C-1","to":"Ann Lee"}', NULL, NULL, NULL
+        FROM SAGA_STEPS WHERE saga_id = 'O-1'
+      UNION ALL SELECT command_id, instance_id, 'pay', NULL, NULL, '{"dear":"Bob"}', 'rang Bob'
+        FROM SAGA_STEPS WHERE saga_id = 'O-2']]
+    local remaining = table.concat(summary(rig.host:forget("C-1").remaining), ", ")
+    assert.matches("saga-rounds order 1", remaining, 1, true)
+    assert.same({ "partial", 4 }, { state(), count("moontide_saga_rounds", "Ann") })
+    rig:append("O-1", "Paid", { order = "O-1" })
+    drain()
+    rig.app:ok("forget", "--resume")
+    assert.same({ "done", {} }, { state(), holders(rig, "Ann") })
+    assert.same({ "rang ***", "rang Bob" }, texts("note", "MOONTIDE_SAGA_ROUNDS WHERE note IS NOT NULL"))
+  end)
+
   it("erases the payload of the subject's finished job, but not before its end", function()
     rig = erasure.start(database, listener [[if p.name then
         ctx:emit("Mail", { to = p.name, copies = { p.name } }, { after = "1h" })

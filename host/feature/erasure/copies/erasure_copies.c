@@ -6,6 +6,7 @@
 #include "model/aggregate/aggregate.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
+#include "store/schema/rights.h"
 
 #define COLUMNS_MAX 4
 #define LINKS_MAX   3
@@ -46,6 +47,7 @@ struct place {
 };
 
 #define ACTIVE_SAGA    "the saga is still active; let it complete, or delete it"
+#define AWAITING_SAGA  "the saga awaits a reply; let it continue, or delete it"
 #define UNSENT         "the message has not been sent; let it be sent, or delete it"
 #define UNFINISHED_JOB "the job is not finished; let it finish, or delete it"
 #define DERIVED        "it stems from the subject's events, and may hold derived data"
@@ -64,6 +66,10 @@ static const struct place PLACES[] = {
     {"saga-steps", TABLE_SAGA_STEPS, SQL_ERASURE_IN_STEPS, 3, 1, OF_SAGA,
      .reason = "the step awaits a reply; let the saga continue, or delete it",
      .columns = {{"message_json", KEEP}, {"failure_reason", MESSAGE}}},
+    {"saga-rounds", TABLE_SAGA_ROUNDS, SQL_ERASURE_IN_ROUNDS, 3, 1, OF_SAGA,
+     .key = "message_id", .reason = AWAITING_SAGA,
+     .columns = {{"message_json", PAYLOAD}, {"result_json", PAYLOAD},
+                 {"metadata_json", DOCUMENT}, {"note", MESSAGE}}},
     {"deadlines", TABLE_SAGA_DEADLINES, SQL_ERASURE_IN_DEADLINES, 3, 1, OF_SAGA,
      .reason = ACTIVE_SAGA,
      .columns = {{"payload_json", KEEP}, {"metadata_json", KEEP},
@@ -232,11 +238,15 @@ static enum status read_rows(struct search *s, struct diag *diag)
                             : erasure_work_sql(work, place->statement,
                                                s->table);
     bool exists = true;
-    const enum status status = place->table >= TABLE_FIRST_OPTIONAL
-                                   ? erasure_work_has_table(work, s->table,
-                                                            &exists, diag)
-                                   : STATUS_OK;
+    enum status status = place->table >= TABLE_FIRST_OPTIONAL
+                             ? erasure_work_has_table(work, s->table, &exists,
+                                                      diag)
+                             : STATUS_OK;
 
+    /* These privileges are optional. The final search reports what is left. */
+    if (status == STATUS_OK && exists && place->table == TABLE_SAGA_ROUNDS)
+        status = rights_held(work->app->db, s->table,
+                             RIGHT_SELECT | RIGHT_UPDATE, &exists, diag);
     if (status != STATUS_OK || !exists)
         return status;
     sql.large = true;
@@ -363,7 +373,8 @@ static void report_row(const struct search *s, const struct copy *copy,
     if (entry.reason != NULL)
         erasure_report_add(
             work->report, &work->report->remaining, &entry,
-            s->place->owner == OF_SAGA && !(copy->origin & ORIGIN_SECRET)
+            s->place->owner == OF_SAGA && copy->links[0].data != NULL &&
+                    !(copy->origin & ORIGIN_SECRET)
                 ? erased_values_redact(work->values, copy->links[0])
                 : copy->id);
 }

@@ -57,6 +57,9 @@ static const struct erasure_layout LAYOUTS[] = {
     {"saga-steps", TABLE_SAGA_STEPS, KIND_SAGA,
      {"id", "saga_type", "saga_id", NULL, "message_json"}, " failure_reason ",
      "let the saga continue, or delete it"},
+    {"saga-rounds", TABLE_SAGA_ROUNDS, KIND_SAGA,
+     {"message_id", NULL, NULL, NULL, "message_json", "metadata_json"},
+     " result_json note ", "let the saga continue, or delete it"},
     {"associations", TABLE_SAGA_ASSOCIATIONS, KIND_SAGA,
      {NULL, "saga_type", "saga_id"}, " value ", "delete the saga"},
     {"sagas", TABLE_SAGA_INSTANCES, KIND_SAGA,
@@ -80,15 +83,25 @@ static const struct erasure_layout LAYOUTS[] = {
 };
 /* clang-format on */
 
-/* The tables whose rows have their ROLE_NAME in the row that they refer to. */
+/* The tables whose rows have a role in the rows that they refer to. */
 static const struct parent {
     enum table_id child, table;
-    const char *reference, *name;
+    const char *reference, *key;
+    enum erasure_role role;
+    const char *column;
 } PARENTS[] = {
-    {TABLE_INBOX_PARTS, TABLE_INBOX_LETTERS, "letter_id", "inbox_name"},
-    {TABLE_UNDELIVERED, TABLE_CONSUMERS, "consumer_id", "consumer_name"},
-    {TABLE_JOB_DETAILS, TABLE_JOBS, "job_id", "listener"},
+    {TABLE_INBOX_PARTS, TABLE_INBOX_LETTERS, "letter_id", "id", ROLE_NAME,
+     "inbox_name"},
+    {TABLE_UNDELIVERED, TABLE_CONSUMERS, "consumer_id", "id", ROLE_NAME,
+     "consumer_name"},
+    {TABLE_JOB_DETAILS, TABLE_JOBS, "job_id", "id", ROLE_NAME, "listener"},
+    {TABLE_SAGA_ROUNDS, TABLE_SAGA_STEPS, "instance_id", "instance_id",
+     ROLE_NAME, "saga_type"},
+    {TABLE_SAGA_ROUNDS, TABLE_SAGA_STEPS, "instance_id", "instance_id",
+     ROLE_KEY, "saga_id"},
 };
+
+#define PARENTS_END (PARENTS + sizeof(PARENTS) / sizeof(*PARENTS))
 
 struct listing {
     struct erasure_work *work;
@@ -163,6 +176,9 @@ static enum status add(struct listing *l, struct erasure_table t,
             return STATUS_OK; /* it only resembles such a table */
     status = rights_held(l->work->app->db, t.name, RIGHT_SELECT, &t.readable,
                          diag);
+    /* Only calls require a privilege on the rounds. */
+    t.alien |= !t.readable && t.layout->table == TABLE_SAGA_ROUNDS &&
+               !erasure_work_has_calls(l->work, NULL);
     tables->items = arena_grow(arena, tables->items, tables->count, sizeof(t));
     tables->items[tables->count++] = t;
     return status;
@@ -375,6 +391,7 @@ static enum status take_row(void *arg, struct db_rows *cells, struct diag *diag)
     struct reading *r = arg;
     const struct erasure_table *t = r->row.table;
     const enum status status = erasure_work_check_stop(r->work, diag);
+    size_t column = t->ncolumns;
 
     for (size_t i = 0; i < t->ncolumns; i++)
         r->row.cells[i] = db_is_null(cells, i) ? TEXT_NONE
@@ -382,8 +399,13 @@ static enum status take_row(void *arg, struct db_rows *cells, struct diag *diag)
     for (size_t i = 0; i < ROLE_COUNT; i++)
         r->row.roles[i] = t->roles[i] >= 0 ? r->row.cells[t->roles[i]]
                                            : TEXT_NONE;
-    if (db_columns(cells) > t->ncolumns && !db_is_null(cells, t->ncolumns))
-        r->row.roles[ROLE_NAME] = db_get_text(cells, t->ncolumns);
+    for (const struct parent *p = PARENTS; p < PARENTS_END; p++) {
+        if (p->child != t->layout->table)
+            continue;
+        if (!db_is_null(cells, column))
+            r->row.roles[p->role] = db_get_text(cells, column);
+        column++;
+    }
     return status == STATUS_OK ? r->fn(r->arg, &r->row, diag) : status;
 }
 
@@ -419,13 +441,12 @@ enum status erasure_tables_read(struct erasure_work *work,
         buffer_append_string(&text, i > 0 ? ", " : "SELECT ");
         print_cell(db, &table->columns[i].shape, &text);
     }
-    for (const struct parent *p = PARENTS;
-         p < PARENTS + sizeof(PARENTS) / sizeof(*p); p++)
+    for (const struct parent *p = PARENTS; p < PARENTS_END; p++)
         if (p->child == table->layout->table)
-            buffer_printf(&text,
-                          ", (SELECT p.%s FROM %s AS p WHERE p.id = %s.%s)",
-                          p->name, work->app->settings->names.table[p->table],
-                          table->name, p->reference);
+            buffer_printf(
+                &text, ", (SELECT min(p.%s) FROM %s AS p WHERE p.%s = %s.%s)",
+                p->column, work->app->settings->names.table[p->table], p->key,
+                table->name, p->reference);
     buffer_append_string(&text, " FROM ");
     if (table->layout->table != TABLE_COUNT &&
         is_hosts(&work->app->settings->names, table->name))

@@ -77,8 +77,9 @@ static enum status take_row(void *arg, const struct erasure_row *row,
 {
     const struct recall *r = arg;
     char digest[DIGEST_LEN + 1];
-    /* An association was listed by an id that is not read. */
-    bool listed = row->table->layout->table == TABLE_SAGA_ASSOCIATIONS;
+    /* These rows were listed by a saga's id, which is not among the cells. */
+    bool listed = row->table->layout->table == TABLE_SAGA_ASSOCIATIONS ||
+                  row->table->layout->table == TABLE_SAGA_ROUNDS;
 
     (void)diag;
     for (size_t i = 0; !listed && i < row->table->ncolumns; i++)

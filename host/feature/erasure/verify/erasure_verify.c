@@ -235,8 +235,8 @@ static struct text shown_of(const struct matches *m,
     struct erased_values values = *m->request->work->values;
 
     values.arena = &m->search->scratch;
-    if (kind != KIND_SAGA && kind != KIND_STATE && kind != KIND_MODEL &&
-        kind != KIND_HANDLER)
+    if ((kind != KIND_SAGA || row->roles[ROLE_KEY].data == NULL) &&
+        kind != KIND_STATE && kind != KIND_MODEL && kind != KIND_HANDLER)
         return row->roles[ROLE_ID];
     return erased_values_redact(&values, row->roles[ROLE_KEY]);
 }
