@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from markup import prose, table
 
 SOURCE = "host/app/config/settings_key.c"
+OPEN_TABLES = "host/app/config/settings_unknown.c"
 MACROS = ["host/driver/db/url.h", "host/engine/rows/policy.h"]
 STRING = r'"(?:[^"\\]|\\.)*"'
 # Each section has the first parts of its settings' names, and the pages that explain them.
@@ -74,19 +75,20 @@ def row(setting: Setting) -> list[str]:
     return [name, prose(setting["doc"]), default(setting), prose(setting["allowed"])]
 
 
-def check_open_tables(root: pathlib.Path, code: str) -> None:
+def check_open_tables(root: pathlib.Path) -> None:
     """The program has no descriptions of these settings, so the page's introduction has them."""
+    code = (root / OPEN_TABLES).read_text(encoding="utf-8")
     names = set(re.findall(r'"(.+?)"', code.partition("open_tables[] = {")[2].partition("}")[0]))
     page = (root / "docs/reference/settings.md").read_text(encoding="utf-8")
     listed = set(re.findall(r"^\| `([\w.]+)` \|", page, re.M))
     if names != listed:
-        sys.exit(f"docs/reference/settings.md: its first table and open_tables in {SOURCE} "
+        sys.exit(f"docs/reference/settings.md: its first table and open_tables in {OPEN_TABLES} "
                  f"differ in {', '.join(sorted(names ^ listed))}")
 
 
 def paragraphs(root: pathlib.Path) -> Iterator[str]:
     code = (root / SOURCE).read_text(encoding="utf-8")
-    check_open_tables(root, code)
+    check_open_tables(root)
     rest = read_settings(root, code)
     for title, (prefixes, links) in SECTIONS.items():
         own = [setting for setting in rest if setting["name"].split(".")[0] in prefixes.split()]
