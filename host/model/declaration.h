@@ -200,6 +200,10 @@ struct declaration {
     bool maps;                      /* has a map function */
     struct fingerprint fingerprint; /* projections only */
     char version[DIGEST_LEN + 1];   /* see engine/rows/owner.h */
+    /* The code part and the version without the files of typed events, or "";
+     * see app/deploy/facts/own_code.h. */
+    char own_code[FINGERPRINT_PART_MAX + 1];
+    char own_version[DIGEST_LEN + 1];
     /* Digest of all that the key function can read, or "". It is in no
      * fingerprint; see app/deploy/facts/manifest.h. */
     const char *key_reach;

@@ -1,5 +1,7 @@
 #include "app/status/status_consumer.h"
 
+#include "app/deploy/facts/manifest.h"
+#include "app/deploy/facts/own_code.h"
 #include "app/status/status_backlog.h"
 #include "app/status/status_lock.h"
 #include "base/map.h"
@@ -116,14 +118,39 @@ static struct status_consumer *add_consumer(struct status_reading *reading,
     return consumer;
 }
 
-static void compare(const struct status_reading *reading,
-                    struct status_consumer *consumer, struct text stored)
+/* The next deployment stores the new fingerprint without a note. */
+static enum status excuse_typed_events(const struct status_reading *reading,
+                                       const struct declaration *d,
+                                       struct text stored,
+                                       struct fingerprint_change *change,
+                                       struct diag *diag)
+{
+    struct application *app = reading->app;
+    struct arena *arena = &reading->report->arena;
+    struct state_table state;
+    const char *entry = NULL;
+    enum status status;
+
+    if (change->verdict != FINGERPRINT_OLDER_CODE || d->own_version[0] == '\0')
+        return STATUS_OK;
+    status = state_table_open(&state, app->db, &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = manifest_read_entry(&state, d->name, OWN_CODE_KEY, arena,
+                                     &entry, diag);
+    if (status == STATUS_OK && own_code_explains(entry, d, stored, arena))
+        *change = (struct fingerprint_change){.verdict = FINGERPRINT_EQUAL};
+    return status;
+}
+
+static enum status compare(const struct status_reading *reading,
+                           struct status_consumer *consumer, struct text stored,
+                           struct diag *diag)
 {
     const struct declaration *declaration = status_consumer_declaration(
         reading->request, consumer);
 
     if (declaration == NULL)
-        return;
+        return STATUS_OK;
     consumer->rebuildable = declaration->kind == DECLARATION_PROJECTION ||
                             declaration->resettable;
     if (declaration->tables_file != NULL)
@@ -133,6 +160,8 @@ static void compare(const struct status_reading *reading,
         consumer->change = fingerprint_compare(stored,
                                                &declaration->fingerprint);
     consumer->has_other_code = code_note_is_set(stored);
+    return excuse_typed_events(reading, declaration, stored, &consumer->change,
+                               diag);
 }
 
 static enum status take_consumer(void *arg, struct db_rows *row,
@@ -145,7 +174,6 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     const char *id;
     bool added;
 
-    (void)diag;
     if (!wanted(lookup->reading, name))
         return STATUS_OK;
     id = arena_string(arena, db_get_text(row, 0));
@@ -164,9 +192,8 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     if (!db_is_null(row, 5))
         consumer->epoch = db_get_int64(row, 5);
     consumer->state_since = db_get_timestamp(row, 6);
-    compare(lookup->reading, consumer,
-            db_is_null(row, 7) ? TEXT_NONE : db_get_text(row, 7));
-    return STATUS_OK;
+    return compare(lookup->reading, consumer,
+                   db_is_null(row, 7) ? TEXT_NONE : db_get_text(row, 7), diag);
 }
 
 static void add_new_consumers(struct status_reading *reading)

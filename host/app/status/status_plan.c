@@ -1,5 +1,6 @@
 #include "app/status/status_plan.h"
 
+#include "app/deploy/facts/own_code.h"
 #include "app/deploy/plan/plan.h"
 #include "app/deploy/plan/plan_aggregates.h"
 #include "app/status/status_lock.h"
@@ -117,9 +118,12 @@ static void refer_to_plan(const struct plan *plan, struct status_report *report)
     for (const struct declaration *d = list; d < list + count; d++) {
         const char *was = manifest_get(&plan->previous, d->name,
                                        MANIFEST_VERSION);
+        const char *same = own_code_version(
+            manifest_get(&plan->previous, d->name, OWN_CODE_KEY), d,
+            &report->arena);
 
         if (d->kind == DECLARATION_SAGA && was != NULL &&
-            strcmp(was, d->version) != 0)
+            strcmp(was, same != NULL ? same : d->version) != 0)
             status_word_say(report, false,
                             "saga '%s' has changed; `moontide plan` shows "
                             "whether it can continue",

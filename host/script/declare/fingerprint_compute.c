@@ -291,9 +291,10 @@ static bool has_text(const struct text *list, size_t count, const char *text)
 /* Digests the declaration's file. The files of its event types count as
  * dependencies, because their upcast steps change what the handlers see. The
  * first event of a stream can have any type. */
-static void compute_code(lua_State *L, struct declaration *declaration,
+static void compute_code(lua_State *L, const struct declaration *declaration,
                          const struct fingerprint_code *code,
-                         const struct declare_set *set)
+                         const struct declare_set *set, bool with_typed,
+                         struct fingerprint *fingerprint)
 {
     const struct script_state *state = script_state_of(L);
     const struct event_types *types = &set->event_types;
@@ -306,8 +307,9 @@ static void compute_code(lua_State *L, struct declaration *declaration,
     for (size_t i = 0; i < types->count; i++) {
         const struct event_type *type = &types->items[i];
 
-        if (declaration->first_field == NULL &&
-            !declaration_reads(declaration, text_of(type->name)))
+        if ((type->layout != NULL && !with_typed) ||
+            (declaration->first_field == NULL &&
+             !declaration_reads(declaration, text_of(type->name))))
             continue;
         source_set_digest(state->sources, state, type->returned_by, other);
         if (strcmp(other, digest) != 0 && !has_text(digests, count, other))
@@ -322,8 +324,22 @@ static void compute_code(lua_State *L, struct declaration *declaration,
         digest_end(&all, digest);
     }
     mem_free(digests);
-    fingerprint_set_code(&declaration->fingerprint, declaration->revision,
-                         digest);
+    fingerprint_set_code(fingerprint, declaration->revision, digest);
+}
+
+static void compute_own_code(lua_State *L, struct declaration *declaration,
+                             const struct fingerprint_code *code,
+                             const struct declare_set *set)
+{
+    struct fingerprint own = declaration->fingerprint;
+
+    if (declaration->first_field == NULL &&
+        !declaration_reads(declaration, DECLARATION_ANY_TYPE))
+        return;
+    compute_code(L, declaration, code, set, false, &own);
+    memcpy(declaration->own_code, own.part[FINGERPRINT_CODE],
+           sizeof(declaration->own_code));
+    fingerprint_version(&own, declaration->own_version);
 }
 
 void fingerprint_compute(lua_State *L, struct declaration *declaration,
@@ -337,7 +353,8 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
     if (code->raw_tables.data != NULL)
         compute_shape(declaration, code->raw_tables, set->dialect,
                       declaration->fingerprint.raw_shape);
-    compute_code(L, declaration, code, set);
+    compute_code(L, declaration, code, set, true, &declaration->fingerprint);
+    compute_own_code(L, declaration, code, set);
 }
 
 /* Pops a value. If it is a function that was not seen yet, adds it to the

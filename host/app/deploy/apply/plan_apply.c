@@ -4,6 +4,7 @@
 #include "app/deploy/apply/deploy_tables.h"
 #include "app/deploy/apply/rekeying.h"
 #include "app/deploy/apply/renaming.h"
+#include "app/deploy/facts/own_code.h"
 #include "app/deploy/plan/listener_tables.h"
 #include "app/deploy/plan/plan.h"
 #include "app/rebuild/projection_rename.h"
@@ -73,9 +74,11 @@ static enum status try_column_types(struct application *app,
     return table_definition_check(app->db, d->tables_sql, true, diag);
 }
 
-static enum status note_code(struct application *app,
+static enum status note_code(const struct plan *plan,
                              const struct declaration *d, struct diag *diag)
 {
+    struct application *app = plan->app;
+    struct arena arena = ARENA_EMPTY;
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     struct consumer_row row;
     char renewed[FINGERPRINT_MAX + 1];
@@ -91,6 +94,14 @@ static enum status note_code(struct application *app,
         fingerprint_renew_key(registry_fingerprint(&row), &d->fingerprint,
                               renewed))
         status = registry_fingerprint_set(app->db, &row, renewed, diag);
+    if (status == STATUS_OK &&
+        own_code_explains(manifest_get(&plan->previous, d->name, OWN_CODE_KEY),
+                          d, registry_fingerprint(&row), &arena)) {
+        fingerprint_accept(registry_fingerprint(&row), &d->fingerprint,
+                           renewed);
+        status = registry_fingerprint_set(app->db, &row, renewed, diag);
+    }
+    arena_free(&arena);
     if (status == STATUS_OK)
         status = code_note_deploy(app->db, &row, &d->fingerprint, diag);
     return db_end(app->db, status, diag);
@@ -109,10 +120,10 @@ static enum status note_projections(const struct plan *plan, struct diag *diag)
         if (!skip)
             status = side_by_side_read_defers(plan->app, &list[i], &skip, diag);
         if (status == STATUS_OK && !skip)
-            status = note_code(plan->app, &list[i], diag);
+            status = note_code(plan, &list[i], diag);
         /* All workers of a host update the note at the same time. */
         if (status == STATUS_CONFLICT && !skip)
-            status = note_code(plan->app, &list[i], diag);
+            status = note_code(plan, &list[i], diag);
     }
     return status;
 }

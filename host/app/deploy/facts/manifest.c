@@ -1,6 +1,7 @@
 #include "app/deploy/facts/manifest.h"
 
 #include "app/deploy/facts/formats.h"
+#include "app/deploy/facts/own_code.h"
 #include "app/deploy/facts/scope.h"
 #include "base/hash.h"
 #include "base/json.h"
@@ -231,6 +232,9 @@ struct manifest manifest_describe(const struct script *script,
     for (const struct declaration *d = list; d < list + count; d++) {
         add(&manifest, arena, d->name, MANIFEST_VERSION, d->version);
         add(&manifest, arena, d->name, MANIFEST_KEY, d->key_reach);
+        if (d->own_version[0] != '\0')
+            add(&manifest, arena, d->name, OWN_CODE_KEY,
+                own_code_entry(d, arena));
         if (d->own_key)
             add_key_core(&manifest, arena, d);
         add_tables(&manifest, arena, d);

@@ -44,6 +44,10 @@ void script_version_of(const struct script *script,
             .name = arena_string(arena, text_of(declarations[i].name)),
             .fingerprint = declarations[i].fingerprint,
         };
+        /* The summary of a reload must not report an edited job here. */
+        if (declarations[i].own_code[0] != '\0')
+            memcpy(version->consumers[i].fingerprint.part[FINGERPRINT_CODE],
+                   declarations[i].own_code, sizeof(declarations[i].own_code));
         for (size_t f = 0; f < declarations[i].nrenamed_from; f++)
             add_former(arena, &version->consumers[i],
                        declarations[i].renamed_from[f]);

@@ -1,6 +1,7 @@
 #include "app/deploy/plan/plan_consumer.h"
 
 #include "app/deploy/facts/key_change.h"
+#include "app/deploy/facts/own_code.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/totals.h"
 #include "app/deploy/plan/consumer_rename.h"
@@ -170,6 +171,15 @@ static void warn_of_inputs(const struct subject *s)
                  s->title, s->d->name);
 }
 
+static bool has_same_code(const struct subject *s)
+{
+    const char *version = own_code_version(previous_entry(s, OWN_CODE_KEY),
+                                           s->d, &s->plan->arena);
+
+    return predecessor_has_same_code(&s->former, s->d) ||
+           (version != NULL && owner_allows(&s->former.owner, version));
+}
+
 static void note_code(const struct subject *s)
 {
     const char *dropped = unhandled_types(s->plan, s->d);
@@ -224,7 +234,7 @@ static enum status inspect(struct subject *s, struct diag *diag)
     if (s->former.owner.consumer_id[0] == '\0')
         plan_add(plan, CHANGE_ADDED, d->name, "%s is new, and starts at the %s",
                  s->title, d->starts_now ? "latest message" : "first message");
-    else if (!predecessor_has_same_code(&s->former, d))
+    else if (!has_same_code(s))
         note_code(s);
     else if (declaration_is_projection(d))
         warn_of_inputs(s);
