@@ -148,6 +148,23 @@ enum status settings_admin_check(const struct admin_settings *admin,
     return check_origins(admin, diag);
 }
 
+void settings_admin_drop_unset(struct admin_settings *admin)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < admin->ntokens; i++)
+        if (admin->tokens[i].secret != NULL &&
+            admin->tokens[i].secret[0] != '\0')
+            admin->tokens[kept++] = admin->tokens[i];
+    admin->ntokens = kept;
+    if (settings_admin_has_tokens(admin) || admin->cors_origins == NULL)
+        return;
+    for (char **origin = admin->cors_origins; *origin != NULL; origin++)
+        mem_free(*origin);
+    mem_free(admin->cors_origins);
+    admin->cors_origins = NULL;
+}
+
 bool settings_admin_has_tokens(const struct admin_settings *admin)
 {
     return admin->token[0] != '\0' || admin->ntokens > 0;

@@ -57,6 +57,10 @@ struct admin_settings {
 
 #define SETTINGS_ADMIN_TOKENS "admin.tokens."
 
+/** Removes the tokens that have no value, as when their variable is unset. If
+ * no token is left, it also removes the origins, which need one. */
+void settings_admin_drop_unset(struct admin_settings *admin);
+
 /** Stores an entry whose key starts with SETTINGS_ADMIN_TOKENS. */
 enum status settings_admin_take(struct settings *settings,
                                 const struct table_entry *entry,

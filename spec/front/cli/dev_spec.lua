@@ -83,6 +83,22 @@ dialect.each(function(database)
       assert.equal(2, app:count())
       dev:stop()
     end)
+
+    it("gets a warning for a table that `reset` forgets", function()
+      app:write("a.sql", "CREATE TABLE IF NOT EXISTS kept (n INTEGER); CREATE TABLE IF NOT EXISTS wiped (n INTEGER);")
+      declare [[moontide.sql_projection "both" { tables = "a.sql",
+        reset = function(ctx) ctx:execute "DELETE FROM wiped" end,
+        on = { ["thing.Happened"] = function(_, ctx)
+          ctx:execute "INSERT INTO kept VALUES (1)"
+          ctx:execute "INSERT INTO wiped VALUES (1)"
+        end } }]]
+      app:write("seed", application.ndjson { {} })
+      dev = start(app, "--database", app.db.url, "--seed", "seed")
+      assert.matches("warning: both: table kept still has rows after reset", edit("(1)", "(2)"))
+      assert.not_matches("warning", edit('FROM wiped"', 'FROM wiped" ctx:execute "DELETE FROM kept"'))
+      assert.equal(1, app:count "kept")
+      dev:stop()
+    end)
   end)
 end)
 
@@ -299,6 +315,44 @@ dialect.only("sqlite", function(database)
       dev:await "specs passed: 1 success"
       assert.not_matches("rebuilding",
         dev:save(function() dev:replace("spec/a_spec.lua", "is_nil", "is_true") end, "specs failed"))
+      dev:stop()
+    end)
+
+    it("ignores the tokens whose variable is unset, and keeps the others", function()
+      declare(COUNTS)
+      app:configure [[admin = { cors_origins = { "https://shop.example" }, tokens = {
+        a = { token = env "TOKEN_A", scopes = { "read" } }, b = { token = env "TOKEN_B", scopes = { "read" } } } }]]
+      dev = start(app)
+      assert.matches('"consumers"', curl "/v1/status")
+      assert.not_matches("shop.example", curl("/v1/status", "-i", "-H", "Origin: https://shop.example"))
+      dev:stop()
+      local token = "0123456789abcdef0123456789abcdef"
+      dev = start(app, { env = { TOKEN_B = token } })
+      assert.matches('"status":401', curl "/v1/status")
+      assert.matches('"consumers"', curl("/v1/status", "-H", "Authorization: Bearer " .. token))
+      dev:stop()
+      assert.matches("admin.tokens.a needs a token", app:fails(78, "run", "--listen", "127.0.0.1:0"))
+    end)
+
+    it("warns once of each type whose seed lines would skip its upcast steps", function()
+      declare(COUNTS .. [[, moontide.event_type "Old" { revision = 1, upcast = { [0] = { rename = { a = "b" } } } },
+        moontide.event_type "Marked" { revision = 1, upcast = { [0] = { rename = { a = "b" } } } },
+        moontide.event_type "Plain" { revision = 1 }]])
+      app:write("seed", application.ndjson { {}, { type = "Marked", revision = 0 }, { type = "Old" }, { type = "Old" },
+        { type = "Plain" } })
+      dev = start(app, "--seed", "seed")
+      dev:stop()
+      assert.matches('^warning: seed[^\n]*3[^\n]*Old has no "revision"[^\n]*\n$', dev.host:err())
+      assert.equal("", app:expect(0, "append", "seed").err)
+    end)
+
+    it("rebuilds no projection after the edit of a job", function()
+      declare((COUNTS:gsub("{ on", '{ key = moontide.by_first "who", on')))
+      app:write("handlers/job.lua", [[local moontide = require "moontide" return {
+        moontide.event_type "Asked" { store = "typed", fields = { a = moontide.types.text() } },
+        moontide.listener "works" { delivery = "deferred", on = { Asked = function() print "one" end } } }]])
+      dev = start(app)
+      assert.not_matches("counts", dev:save(function() dev:replace("handlers/job.lua", "one", "two") end))
       dev:stop()
     end)
 

@@ -51,6 +51,7 @@ struct run {
     struct append_batch batch;
     struct totals totals;
     struct map repeats;      /* see export_warn_of_repeats */
+    struct map unrevised;    /* see warn_of_revisions */
     struct append_job delay; /* --after or --at */
 };
 
@@ -132,6 +133,34 @@ static void take_exported(struct run *run)
     }
 }
 
+/* A seed file is appended again after each reset, when the scripts may be newer
+ * than the file. */
+static void warn_of_revisions(struct run *run)
+{
+    const struct event_types *types = script_event_types(run->app->script);
+
+    for (size_t i = 0; i < run->batch.count; i++) {
+        const struct append_event *event = &run->batch.events[i];
+        const struct event_type *type = event_types_find(types, event->type);
+        struct diag warning;
+        bool added;
+
+        if (event->has_revision || type == NULL ||
+            type->oldest >= type->revision)
+            continue;
+        (void)map_put(&run->unrevised, text_of(type->name), 0, &added);
+        if (!added)
+            continue;
+        diag_set(&warning, STATUS_INVALID,
+                 "%s has no \"revision\", so it counts as revision %d and "
+                 "skips the upcast steps; add the revision of its payload to "
+                 "each line of this type",
+                 type->name, type->revision);
+        (void)input_locate(run->reader, run->batch.places[i], &warning);
+        fprintf(run->cli->err, "warning: %s\n", warning.message);
+    }
+}
+
 static enum status write_batch(struct run *run, struct diag *diag)
 {
     size_t bad = 0;
@@ -147,6 +176,8 @@ static enum status write_batch(struct run *run, struct diag *diag)
         job->has_at = run->delay.has_at;
     }
     take_exported(run);
+    if (cli_given(run->cli, "seed") && run->app->script != NULL)
+        warn_of_revisions(run);
     status = append_batch_write(&run->batch, run->app, &bad, diag);
     if (status == STATUS_OK)
         count_results(run);
@@ -357,6 +388,7 @@ static enum status run_subcommand(struct cli *cli, enum input_kind kind,
     status = append_all(&run, options.source.stop, diag);
     if (status == STATUS_OK)
         print_totals(&run);
+    map_free(&run.unrevised);
     map_free(&run.repeats);
     append_batch_free(&run.batch);
     input_close(run.reader);

@@ -5,6 +5,7 @@
  */
 #include "front/cli/dev/dev_derived.h"
 
+#include "app/rebuild/rebuild_trial.h"
 #include "driver/db/sql_scan.h"
 #include "front/cli/dev/dev_database.h"
 #include "sql_statements.h"
@@ -83,7 +84,8 @@ static void declare_projection(struct derived *w, const struct declaration *d)
     struct digest digest;
 
     digest_begin(&digest);
-    digest_text(&digest, text_of(d->version));
+    digest_text(&digest, text_of(d->own_version[0] != '\0' ? d->own_version
+                                                           : d->version));
     digest_text(&digest, text_of(d->key_reach));
     digest_text(&digest, text_of(d->state_reach));
     digest_text(
@@ -315,6 +317,23 @@ static enum status restart(struct derived *w, const char *name,
     return dev_derived_clear(change, name, diag);
 }
 
+/* The trial warns if `reset` leaves rows. The rebuild reports any failure. */
+static void try_resets(struct dev_change *change)
+{
+    struct application *app = change->app;
+    const enum log_level level = app->log.level;
+    struct diag ignored;
+
+    app->log.level = LOG_WARN;
+    for (size_t i = 0; !change->first && i < change->count; i++)
+        if (change->rebuilt[i] &&
+            change->list[i].kind == DECLARATION_SQL_PROJECTION &&
+            change->list[i].resettable)
+            (void)!rebuild_trial(app, app->script, &change->list[i], NULL, NULL,
+                                 &ignored);
+    app->log.level = level;
+}
+
 /* This comes last, so that the next start repeats an interrupted change. */
 static enum status record(struct derived *w, struct diag *diag)
 {
@@ -362,5 +381,7 @@ enum status dev_derived_discard(struct dev_change *change,
             status = restart(&w, change->list[i].name, diag);
     if (status == STATUS_OK)
         status = drop_objects(&w, diag);
+    if (status == STATUS_OK)
+        try_resets(change);
     return status == STATUS_OK ? record(&w, diag) : status;
 }

@@ -37,6 +37,7 @@ enum status dev_version_settings(const struct cli *cli, const char *database,
 
     if (status != STATUS_OK)
         return status;
+    settings_admin_drop_unset(&settings->admin);
     settings->features = features_all;
     settings
         ->deploy_keep_missed_us = 0; /* handlers come and go with each save */
