@@ -142,6 +142,10 @@ target_link_libraries(moontide PRIVATE ${BELOW})
 target_link_options(moontide PRIVATE -rdynamic)
 install(TARGETS moontide RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
+# This lets a program that is not installed point editors to the annotations.
+file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/lua)
+file(CREATE_LINK ${CMAKE_SOURCE_DIR}/lua/moontide/meta ${CMAKE_BINARY_DIR}/lua/meta SYMBOLIC)
+
 # The program prints its own completions.
 set(COMPLETIONS "")
 foreach(SHELL bash zsh fish)

@@ -450,6 +450,24 @@ const char *const *script_warnings(struct script *script)
     return script->set.warnings;
 }
 
+static int step_annotate(lua_State *L)
+{
+    declare_annotate(L, lua_touserdata(L, 1));
+    return 0;
+}
+
+enum status script_annotations(struct script *script, struct buffer *out,
+                               struct diag *diag)
+{
+    struct lua_failure failure;
+
+    if (lua_call_setup(script->state, step_annotate, out, &failure) !=
+        LUA_CALL_OK)
+        return diag_set(diag, STATUS_FAILED, "cannot make the annotations: %s",
+                        failure.message);
+    return STATUS_OK;
+}
+
 void script_log_warnings(struct script *script, const struct log *log)
 {
     for (const char *const *w = script_warnings(script); *w != NULL; w++)

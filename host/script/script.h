@@ -82,6 +82,11 @@ void script_bundle(const struct script *script, struct buffer *out);
 const char *const *script_warnings(struct script *script);
 void script_log_warnings(struct script *script, const struct log *log);
 
+/** Appends the application's LuaCATS annotations. FAILED if the Lua state has
+ * reached a limit. */
+enum status script_annotations(struct script *script, struct buffer *out,
+                               struct diag *diag) MUST_CHECK;
+
 /** Whether the scripts were loaded with the setting `strict`. */
 bool script_is_strict(const struct script *script);
 

@@ -36,16 +36,6 @@ local function names_of(fields, names)
   return names
 end
 
---- The event type that `moontide.event` or `ctx:emit` gets at a token, and the index of its name.
----@param source moontide.LintSource
----@param at integer
----@return string?, integer?
-local function made_at(source, at)
-  local member, after = source:member(at)
-  if member == "event" then return source:argument(after) end
-  if source.tokens[at] == ":" and source.tokens[at + 1] == "emit" then return source:argument(at + 2) end
-end
-
 ---@param lint moontide.Lint
 local function find_types(lint)
   local function add(name)
@@ -58,7 +48,7 @@ local function find_types(lint)
   end
   for _, source in pairs(lint.sources) do
     for at in ipairs(source.tokens) do
-      local name, index = made_at(source, at)
+      local name, index = source:made_at(at)
       local members = name and add(name)
       if members and source.tokens[index + 1] == "," and source.tokens[index + 2] == "{"
         and not (lint.declared.event_type[name] or {}).fields then
@@ -228,7 +218,7 @@ local function check_type(lint, d, name)
   if meant and name == meant:gsub("e$", "") .. "ed" then meant = nil end
   if source and fn then
     for at = fn, source.ends[fn] do
-      if made_at(source, at) == meant then meant = nil end
+      if source:made_at(at) == meant then meant = nil end
     end
   end
   if name ~= "*" and name:find "%*" then
@@ -278,7 +268,7 @@ local function check_blank(lint, source, fn, field)
   local made = {}
   for at = fn, source.ends[fn] do
     if source.values[at] == "" or source.tokens[at] == "#" or source.tokens[at] == "reject" then return end
-    made[#made + 1] = made_at(source, at)
+    made[#made + 1] = source:made_at(at)
   end
   for _, d in ipairs(declare.all()) do
     for _, name in ipairs(d.key_field == field.name and (d.on_error or "halt") == "halt" and made or {}) do
@@ -304,7 +294,7 @@ local function check_command(lint, d, command)
     if field.type == "text" then check_blank(lint, source, fn, field) end
   end
   for at = fn, source.ends[fn] do
-    local name = made_at(source, at)
+    local name = source:made_at(at)
     local meant = name and not lint.declared.event_type[name] and near(name, d.handlers)
     if meant then
       warn(lint, source.name, source.lines[at], '"%s" has no apply for %s; did you mean %s?', d.name, name, meant)

@@ -1,4 +1,4 @@
---- A file of the application as tokens, with the queries that lint.lua needs.
+--- A file of the application as tokens, with the queries that lint.lua and annotations_names.lua need.
 
 ---@class moontide.LintSource
 ---@field name string
@@ -40,6 +40,15 @@ function Source:member(at)
   local own = tokens[at - 1] ~= "." and tokens[at - 1] ~= ":" and self.own[tokens[at]] or nil
   if own ~= "" then return own, at + 1 end
   return tokens[at + 1] == "." and tokens[at + 2] or nil, at + 3
+end
+
+--- The event type that `moontide.event` or `ctx:emit` gets at a token, and the index of its name.
+---@param at integer
+---@return string?, integer?
+function Source:made_at(at)
+  local member, after = self:member(at)
+  if member == "event" then return self:argument(after) end
+  if self.tokens[at] == ":" and self.tokens[at + 1] == "emit" then return self:argument(at + 2) end
 end
 
 --- Whether a name at this token begins a statement.

@@ -56,13 +56,19 @@ return moontide.projection "orders" {
 ]] },
     { path = "handlers/events.lua", text = [[
 -- Payloads are checked when they are appended, so an overlong name is refused
--- before it can halt the projection that keeps it in a column.
+-- before it can halt the projection that keeps it in a column. Your editor
+-- completes the fields, and flags other members unless `extra_fields` is set.
 local moontide = require "moontide"
 local t = moontide.types
 
-return moontide.event_type "order.Placed" {
-  fields = { customer = t.text { optional = true } },
-  extra_fields = true,
+return {
+  moontide.event_type "order.Placed" {
+    fields = { customer = t.text { optional = true } },
+    extra_fields = true,
+  },
+  moontide.event_type "order.ItemAdded" {
+    fields = { item = t.text(), cents = t.integer() },
+  },
 }
 ]] },
     { path = "handlers/payment.lua", text = [[
@@ -271,6 +277,7 @@ Next steps:
   "diagnostics.globals": ["env", "file"]
 }
 ]] },
+    { path = ".moontide-types.lua", text = "-- `moontide types` and `moontide dev` fill this file.\n" },
     { path = ".luacheckrc", text = [[
 std = "luajit"
 max_line_length = 120

@@ -134,6 +134,7 @@ enum status cli_flush(struct cli *cli, struct diag *diag) MUST_CHECK;
 enum status cli_new(struct cli *cli, struct diag *diag);
 enum status cli_dev(struct cli *cli, struct diag *diag);
 enum status cli_check(struct cli *cli, struct diag *diag);
+enum status cli_types(struct cli *cli, struct diag *diag);
 enum status cli_plan(struct cli *cli, struct diag *diag);
 enum status cli_openapi(struct cli *cli, struct diag *diag);
 enum status cli_schema(struct cli *cli, struct diag *diag);

@@ -55,6 +55,12 @@ static const struct cli_option check_options[] = {
     {.name = NULL},
 };
 
+static const struct cli_option types_options[] = {
+    {.name = "check",
+     .doc = "write nothing, and exit with status 3 if the file is outdated"},
+    {.name = NULL},
+};
+
 static const struct cli_option plan_options[] = {
     {.name = "user",
      .argument = "NAME",
@@ -302,6 +308,13 @@ const struct cli_subcommand cli_subcommands[] = {
      .details = "Needs no database. Exits with status 78 if there is an error.",
      .options = check_options,
      .run = cli_check},
+    {.name = "types",
+     .arguments = "",
+     .doc = "write the annotations with which an editor checks names",
+     .details = "Writes .moontide-types.lua for lua-language-server, and needs "
+                "no database. Once the file exists, `dev` keeps it current.",
+     .options = types_options,
+     .run = cli_types},
     {.name = "plan",
      .arguments = "",
      .doc = "show what a start or reload with these scripts would do",

@@ -65,17 +65,28 @@ static void push_files(lua_State *L)
     }
 }
 
+static void push_analysis(lua_State *L, const char *module)
+{
+    lua_pushcfunction(L, require_module);
+    lua_pushstring(L, module);
+    lua_call(L, 1, 1);
+    push_files(L);
+    lua_pushcfunction(L, tokens_of);
+    lua_call(L, 2, 1);
+}
+
+void declare_annotate(lua_State *L, struct buffer *out)
+{
+    push_analysis(L, "moontide.annotations");
+    buffer_append_string(out, lua_tostring(L, -1));
+}
+
 void declare_lint(lua_State *L, struct declare_set *set)
 {
     size_t count = 0, found;
     const char **all;
 
-    lua_pushcfunction(L, require_module);
-    lua_pushliteral(L, "moontide.lint");
-    lua_call(L, 1, 1);
-    push_files(L);
-    lua_pushcfunction(L, tokens_of);
-    lua_call(L, 2, 1);
+    push_analysis(L, "moontide.lint");
     found = lua_objlen(L, -1);
     while (set->warnings[count] != NULL)
         count++;

@@ -133,13 +133,18 @@ function Ctx:cancel_jobs(unique) end
 ---@return table?
 function Ctx:read(projection, key) end
 
+---@class moontide.DispatchOptions
+---@field metadata? table passed to the command
+---@field command_id? string makes the command idempotent
+---@field events? boolean false: return true in place of the events
+
 --- Runs a command in the current transaction. Returns its events, or nil, reason and details
 --- if it is rejected. With `events = false`, it returns true in place of the events. Listeners and sagas only.
 ---@param aggregate string
 ---@param id string
 ---@param command string
 ---@param args? any
----@param options? { metadata?: table, command_id?: string, events?: boolean }
+---@param options? moontide.DispatchOptions
 ---@return table[]? events, string? reason, any details
 ---@overload fun(self: table, decision: string, args?: table, options?: table): table[]?, string?, any
 function Ctx:dispatch(aggregate, id, command, args, options) end

@@ -424,19 +424,23 @@ function Host:seek(consumer, position, options) end
 ---@return table
 function Host:forget(subject, options) end
 
+---@class moontide.testing.CommandOptions
+---@field id? string makes the command or decision idempotent
+---@field metadata? table passed to the command
+
 --- Sends a command to an aggregate.
 ---@param aggregate string
 ---@param id string
 ---@param command string
 ---@param args? any
----@param options? { id?: string, metadata?: table } an id makes the command idempotent
+---@param options? moontide.testing.CommandOptions
 ---@return moontide.testing.CommandOutcome
 function Host:command(aggregate, id, command, args, options) end
 
 --- Runs a decision.
 ---@param decision string
 ---@param args? any
----@param options? { id?: string, metadata?: table } an id makes the decision idempotent
+---@param options? moontide.testing.CommandOptions
 ---@return moontide.testing.CommandOutcome
 function Host:decide(decision, args, options) end
 

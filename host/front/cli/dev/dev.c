@@ -14,6 +14,7 @@
 #include "front/cli/dev/dev_specs.h"
 #include "front/cli/dev/dev_version.h"
 #include "front/cli/dev/dev_watch.h"
+#include "front/cli/develop/types_file.h"
 #include "front/cli/stop.h"
 
 #include <time.h>
@@ -59,11 +60,23 @@ static void print_failure(struct dev *dev, struct diag *diag, bool continues)
     dev->broken = dev->tested = true;
 }
 
+static void refresh_types(struct dev *dev)
+{
+    struct diag diag;
+    bool stale;
+
+    if (types_file_update(&dev->next->app, TYPES_FILE_REFRESH, &stale, &diag) !=
+        STATUS_OK)
+        dev_screen_say(&dev->screen, DEV_WARNING, "warning: %s", diag.message);
+}
+
 static enum status load(struct dev *dev, struct diag *diag)
 {
     enum status status = dev_version_load(&dev->trace, dev->setup.database.data,
                                           &dev->next, diag);
 
+    if (status == STATUS_OK)
+        refresh_types(dev);
     if (status == STATUS_OK)
         status = dev_http_listen(&dev->http, &dev->next->settings,
                                  cli_value(dev->screen.cli, "listen"), diag);

@@ -1,5 +1,6 @@
 #include "front/cli/cli.h"
 #include "front/cli/develop/new_from.h"
+#include "front/cli/develop/types_file.h"
 
 #include "base/json.h"
 
@@ -177,6 +178,16 @@ static enum status make_plan(struct cli *cli, struct arena *arena,
     return status;
 }
 
+/* The application may need a variable that is not set yet. */
+static void fill_types(struct cli *cli, const char *folder)
+{
+    struct diag diag;
+
+    if (types_file_create(folder, &diag) != STATUS_OK && !cli->quiet)
+        fprintf(cli->err, "%s/%s is empty until you run `moontide types`\n",
+                folder, TYPES_FILE);
+}
+
 enum status cli_new(struct cli *cli, struct diag *diag)
 {
     char *folder = cli->args[0];
@@ -198,6 +209,8 @@ enum status cli_new(struct cli *cli, struct diag *diag)
         status = check_empty(folder, diag);
     if (status == STATUS_OK)
         status = write_files(folder, plan.files, diag);
+    if (status == STATUS_OK)
+        fill_types(cli, folder);
     if (status == STATUS_OK && cli->json)
         print_json(cli, folder, &plan);
     else if (status == STATUS_OK)

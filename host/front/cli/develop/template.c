@@ -3,7 +3,6 @@
 #include "base/json.h"
 #include "script/vm/tool.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -13,25 +12,28 @@ struct reading {
     struct template_file *files;
 };
 
-/* Finds PREFIX/share/moontide/meta of an installed program; false if absent. */
-static bool find_annotations(char folder[PATH_MAX])
+bool template_annotations(char folder[PATH_MAX])
 {
-    static const char tail[] = "/share/moontide/meta";
+    /* The first is beside a program in a build folder, and the second is under
+     * the PREFIX of PREFIX/bin/moontide. */
+    static const char *const tails[] = {"/lua/meta", "/share/moontide/meta"};
     char program[PATH_MAX];
     ssize_t len = readlink("/proc/self/exe", program, sizeof(program) - 1);
 
     if (len <= 0)
         return false;
     program[len] = '\0';
-    for (int i = 0; i < 2; i++) { /* PREFIX/bin/moontide */
+    for (size_t i = 0; i < sizeof(tails) / sizeof(*tails); i++) {
         char *slash = strrchr(program, '/');
 
         if (slash == NULL)
             return false;
         *slash = '\0';
+        len = snprintf(folder, PATH_MAX, "%s%s", program, tails[i]);
+        if (len < PATH_MAX && access(folder, R_OK | X_OK) == 0)
+            return true;
     }
-    len = snprintf(folder, PATH_MAX, "%s%s", program, tail);
-    return len < PATH_MAX && access(folder, R_OK | X_OK) == 0;
+    return false;
 }
 
 static const char *take(lua_State *L, struct arena *arena, const char *key)
@@ -71,7 +73,7 @@ enum status template_files(struct arena *arena,
     char folder[PATH_MAX];
     enum status status;
 
-    if (find_annotations(folder))
+    if (template_annotations(folder))
         json_write_string(&reading.annotations, text_of(folder));
     status = tool_run(read_files, &reading, diag);
     buffer_free(&reading.annotations);

@@ -7,6 +7,9 @@
 #include "base/arena.h"
 #include "base/status.h"
 
+#include <limits.h>
+#include <stdbool.h>
+
 struct template_file {
     const char *path; /* relative, folders separated by / */
     const char *text;
@@ -17,5 +20,8 @@ struct template_file {
 enum status template_files(struct arena *arena,
                            const struct template_file **files,
                            struct diag *diag) MUST_CHECK;
+
+/** Finds the folder with the editor annotations of the API; false if absent. */
+bool template_annotations(char folder[PATH_MAX]);
 
 #endif
