@@ -31,9 +31,9 @@ static void restart(struct node *node, int release)
         task_sleep(POLL_US);
 }
 
-static void await_rules(const char *prefix)
+static void await_rules_for(const char *prefix, int64_t patience)
 {
-    const int64_t until = task_now() + PATIENCE_US;
+    const int64_t until = task_now() + patience;
     struct buffer why = BUFFER_EMPTY;
 
     observer_record("INSERT INTO rollout_ends SELECT " END);
@@ -42,6 +42,11 @@ static void await_rules(const char *prefix)
     buffer_free(&why);
     observer_require(prefix);
     observer_require("always: ");
+}
+
+static void await_rules(const char *prefix)
+{
+    await_rules_for(prefix, PATIENCE_US);
 }
 
 /* Neither a restart of the old host nor the absence of the new one is a
@@ -81,34 +86,47 @@ static void leave_and_return(struct node *old, struct node *canary)
 
 static void withdraw_canary(struct node *old, struct node *canary)
 {
+    /* Each lost connection restarts the wait, until the faults end. */
+    const int64_t faulty = old->plan->faults.odds > 0 ? old->plan->duration_us
+                                                      : 0;
+
     leave_and_return(old, canary);
     task_sleep(PLAN_ABANDON_US);
     observer_require("absent: ");
     stop(canary, chance_one_in(2));
     task_sleep(PLAN_ABANDON_US);
-    await_rules("deployed: ");
+    await_rules_for("deployed: ", faulty + PATIENCE_US);
     trace_count("withdrawn canary");
     restart(canary, 2);
     restart(old, 2);
     await_rules("returned: ");
 }
 
+static void restart_and_reserve(struct node *node)
+{
+    restart(node, 1);
+    observer_record("INSERT INTO promises SELECT 'reserved', " END ", NULL");
+}
+
 static void roll_back(struct node *first, struct node *second)
 {
-    restart(first, 1);
+    restart_and_reserve(first);
     task_sleep(chance_below(PLAN_LEASE_US));
     /* A host that is only cut off returns, and must be rolled back again. */
     if (second->nworkers == 0) {
         trace_count("newer host cut off");
+        observer_record("DELETE FROM promises WHERE consumer = 'reserved'");
         task_freeze_process(second->workers[0]->process,
                             2 * PLAN_LEASE_US +
                                 chance_below(2 * PLAN_LEASE_US));
         task_sleep(4 * PLAN_LEASE_US);
         await_rules("returned: ");
-        restart(first, 1);
+        restart_and_reserve(first);
     }
     stop(second, chance_one_in(2));
     task_sleep(PLAN_LEASE_US);
+    observer_record("UPDATE promises SET upto = " END
+                    " WHERE consumer = 'reserved'");
     /* That includes the events from before the rollback. */
     observer_record("INSERT INTO promises SELECT 'removed', 0, " END);
     await_rules("deployed: ");

@@ -22,9 +22,9 @@ SELECT consumer, n FROM sightings
 UNION ALL SELECT 'widened', 0 + read_model_id FROM widened WHERE times = 1
 UNION ALL SELECT iif(type = 'Credited', 'beside',
     CASE consumer_name WHEN 'extended' THEN 'added' WHEN 'filtered' THEN 'admitted' WHEN 'reduced' THEN 'removed'
-      ELSE 'moved' END), n
+      WHEN 'waiting' THEN 'reserved' ELSE 'moved' END), n
   FROM consumer_undelivered_messages JOIN consumers ON consumers.id = consumer_id JOIN events ON place = message_position
-  WHERE consumer_name IN ('extended', 'filtered', 'reduced', 'giver', 'taker');
+  WHERE consumer_name IN ('extended', 'filtered', 'reduced', 'waiting', 'giver', 'taker');
 
 CREATE TEMP VIEW "always: an effect happens at most once, or is one dead letter" AS
 SELECT * FROM outcomes GROUP BY consumer, n HAVING count(*) > 1;
@@ -33,6 +33,9 @@ CREATE TEMP VIEW "deployed: no work waits" AS
 SELECT consumer, n FROM owed WHERE consumer NOT IN ('added', 'admitted')
   AND place <= (SELECT max(place) FROM rollout_ends)
 EXCEPT SELECT * FROM outcomes;
+
+CREATE TEMP VIEW "deployed: a saga has handled the events that a restarted old host reserved" AS
+SELECT consumer, n FROM owed WHERE consumer = 'reserved' EXCEPT SELECT consumer, n FROM sightings;
 
 CREATE TEMP VIEW "canary: older scripts leave the added type to the newer ones" AS
 SELECT consumer, n FROM owed WHERE consumer IN ('added', 'admitted')
@@ -51,7 +54,7 @@ SELECT consumer, n FROM owed EXCEPT SELECT * FROM outcomes;
 -- A deployment aligns checkpoints in the transaction that changes their owner. The rules above check those moves.
 CREATE TRIGGER excuse_aligning AFTER UPDATE OF generation ON partition_ownership
 WHEN new.instance_id IS old.instance_id
-  AND new.consumer_name IN ('extended', 'filtered', 'reduced', 'regrouped', 'giver', 'taker')
+  AND new.consumer_name IN ('extended', 'filtered', 'reduced', 'waiting', 'regrouped', 'giver', 'taker')
 BEGIN
   DELETE FROM unleased_moves WHERE consumer = new.consumer_name AND mover = current_instance();
   DELETE FROM outdated_moves WHERE consumer = new.consumer_name AND mover = current_instance();

@@ -225,7 +225,7 @@ SELECT consumer_name AS kind, resolved_key || ' ' || status || ' ' || ifnull(fai
     EXCEPT SELECT 'association:label=' || member(payload, 'label') FROM events WHERE type = 'Packed')
   AND consumer_name <> 'fragile'
   -- The last release has no handler for these dead letters.
-  AND NOT (consumer_name = 'reduced' AND status = 'DEAD_LETTER')
+  AND NOT (consumer_name IN ('reduced', 'waiting') AND status = 'DEAD_LETTER')
   AND consumer_name NOT IN (SELECT projection || '@shadow' FROM moontide_rebuilds WHERE phase = 'KEPT')
 UNION ALL SELECT 'deadline', saga_type || ' ' || saga_id || ' ' || status FROM saga_deadlines WHERE saga_type <> 'fragile'
 UNION ALL SELECT 'job', listener || ' ' || status FROM moontide_jobs WHERE status <> 'done'

@@ -33,6 +33,14 @@ return {
   listener("giver", { on = { Never = nothing, Added = not NEWER and note "moved" or nil } }),
   listener("taker", { on = { Credited = note "beside", Added = NEWER and note "moved" or nil } }),
 
+  -- Unlike "reduced", a saga waits for a restarted old host.
+  moontide.saga "waiting" { renamed_from = false, start = "beginning", id = moontide.by "n",
+    starts = { "Never", not NEWER and "Added" or nil },
+    on = { Never = nothing, Added = not NEWER and function(saga, event, ctx)
+      note "reserved"(event, ctx)
+      saga:complete()
+    end or nil } },
+
   moontide.projection "widened" { on_change = "rebuild", key = moontide.by "n",
     fields = { times = moontide.types.integer(), note = NEWER and moontide.types.text { optional = true } or nil },
     on = { Added = function(state) state.times = (state.times or 0) + 1 end } },
