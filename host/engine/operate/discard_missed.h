@@ -1,6 +1,6 @@
 /*
- * Discard missed -- deletes a consumer's ranges (engine/rows/missed_range.h),
- * so that their events do not become dead letters.
+ * Discard missed -- takes events out of a consumer's ranges
+ * (engine/rows/missed_range.h), so that they do not become dead letters.
  */
 #ifndef HOST_ENGINE_OPERATE_DISCARD_MISSED_H
 #define HOST_ENGINE_OPERATE_DISCARD_MISSED_H
@@ -17,7 +17,8 @@ struct discard_missed {
     int64_t ranges; /* deleted or reduced */
 };
 
-/** USAGE for an unknown consumer. */
+/** USAGE for an unknown consumer. REFUSED if only a part of a warning
+ * (MISSED_INEXACT) matches. */
 enum status discard_missed_run(const struct operate_env *env,
                                struct discard_missed *discard,
                                struct diag *diag) MUST_CHECK;

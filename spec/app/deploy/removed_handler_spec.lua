@@ -129,6 +129,82 @@ dialect.each(function(database)
       assert.matches("'y'", t.app:expect(64, "discard-missed", "y").err)
     end)
 
+    local ANY, ORDERS = 'on("x", "*")', 'on("x", "*", { aggregates = { "order" } })'
+
+    -- Positions 1 to 8 are the discarded events. `later` counts the letters of such events after the command.
+    for name, case in pairs {
+      ['"*" that has lost aggregates'] = { ANY, ORDERS, later = 8 },
+      ['"*" that a rollback has narrowed #slow'] = { ORDERS, ANY, ORDERS, later = 0 },
+      ['an absent "*" #slow'] = { ANY, ONE, later = 8 },
+      ["an absent handler #slow"] = { 'on("x", "A B C")', ONE, later = 8 },
+      ["a handler that a rollback has removed #slow"] = { ONE, 'on("x", "A B C")', ONE, later = 0 },
+    } do
+      it("loses only the named type and aggregate of " .. name, function()
+        for _, release in ipairs(case) do t:run(release) end
+        t:apply(case[#case], "B:invoice B:cart C:invoice")
+        local command = { "discard-missed", "x", "--type", "B", "--aggregate", "invoice" }
+        assert.is_true(t.app:json(unpack(command)).changed)
+        assert.is_false(t.app:json(unpack(command)).changed)
+        t:apply(case[#case], "B:invoice B:cart")
+        t:run(case[#case - 1])
+        assert.same({ 24 + case.later, 0 }, { letters(), t.app:count(LETTERS .. " WHERE message_position <= 8") })
+      end)
+    end
+
+    it("loses only those events after its return, while its listener is paused #slow", function()
+      t:run(ANY)
+      t:apply(ORDERS, "B:invoice B:cart C:invoice")
+      t.app:ok("pause", "x")
+      t:run(ANY)
+      t.app:ok("discard-missed", "x", "--type", "B", "--aggregate", "invoice")
+      t.app:ok("resume", "x")
+      t:run(ANY)
+      assert.same({ 16, 0 }, { letters(), t.app:count(LETTERS .. " WHERE message_position <= 8") })
+    end)
+
+    it("refuses to discard a part of a warning, which has no aggregates #slow", function()
+      t:run(ONE)
+      remove()
+      -- Version 0.5.0 stores no edges.
+      t.app.db:execute "UPDATE MOONTIDE_STATE SET value = '8 24' WHERE kind = 'passed-type'"
+      local refused = t.app:expect(3, "discard-missed", "x", "--type", "B", "--aggregate", "order")
+      assert.matches("cannot be discarded in parts; omit %-%-aggregate", refused.err)
+      assert.matches("passed events of type 'B'", t.app:ok "status")
+      t.app:ok("discard-missed", "x", "--type", "B")
+      assert.not_matches("passed events", t.app:ok "status")
+    end)
+
+    it("keeps its record through discard-missed with an empty name #slow", function()
+      t:run(ANY)
+      t:apply(ORDERS, "B:invoice")
+      assert.matches("must not be empty", t.app:expect(64, "discard-missed", "x", "--type", "").err)
+      assert.matches("must not be empty", t.app:expect(64, "discard-missed", "x", "--aggregate", "").err)
+      t:apply(ORDERS, "B")
+      recover(ANY, 8)
+    end)
+
+    it("keeps the backlog of a paused listener through discard-missed #slow", function()
+      remove()
+      t.app:ok("pause", "x")
+      t:append "B"
+      t.app:ok("discard-missed", "x")
+      t.app:ok("resume", "x")
+      t:run(ONE)
+      t:run(BOTH)
+      assert.same({ 8, 0 }, { letters(), t.app:count(LETTERS .. " WHERE message_position <= 24") })
+    end)
+
+    it("is not announced for aggregates that it does not read again #slow", function()
+      local back = 'on("x", "A B", { aggregates = { "order" } })'
+      t:run(BOTH)
+      t:apply(ONE, "B B:invoice")
+      local command = plan(back):match "`moontide (discard%-missed [^`]*)`"
+      assert.equal(0, t.app:exec("sh", "-c", '"$0" ' .. command, folder.program).code)
+      assert.not_matches("again", plan(back))
+      t:run(back)
+      assert.equal(0, letters())
+    end)
+
     for name, keep in pairs { ["records nothing"] = "0", ["has passed"] = '"1ms"' } do
       it("gets no dead letters if deploy.keep_missed " .. name, function()
         t.app:configure(("partitions = 4, deploy = { keep_missed = %s }"):format(keep))

@@ -61,14 +61,16 @@ static void announce(struct plan *plan, const struct party *p,
 
 /* Widens *passed by the events of a range that the deployment would close. */
 static enum status search(struct progress s, const struct missed_range *r,
-                          int64_t span, struct passed *passed,
-                          struct diag *diag)
+                          int64_t span, struct arena *arena,
+                          struct passed *passed, struct diag *diag)
 {
+    const struct aggregate_set read = aggregate_set_both(
+        r->aggregates, scope_declared(s.d, s.d->source), arena);
     const int64_t upto = r->upto - r->after > span ? r->after + span : r->upto;
     int64_t first;
     enum status status;
 
-    s.aggregates = &r->aggregates;
+    s.aggregates = &read;
     s.checkpoints = r->left.at;
     s.own_key = r->left.key != MISSED_STREAM_KEY;
     status = progress_find_unread(&s, r->type, upto, &first, diag);
@@ -142,7 +144,8 @@ enum status returning_inspect(struct plan *plan, const struct party *p,
 
             if (!closes(action) || !text_equal(action->range.type, passed.type))
                 continue;
-            status = search(*s, &action->range, span, &passed, diag);
+            status = search(*s, &action->range, span, &plan->arena, &passed,
+                            diag);
             action->deletes = true; /* each type gets one finding */
         }
         if (status == STATUS_OK && passed.upto > 0)

@@ -58,8 +58,7 @@ static const struct op_param discard_params[] = {
     {.name = "aggregate",
      .argument = "TYPE",
      .repeated = true,
-     .doc = "of the aggregates that the consumer has lost, only this one; "
-            "repeatable"},
+     .doc = "only the events of this aggregate type; repeatable"},
     {.name = NULL},
 };
 
@@ -299,6 +298,13 @@ static enum status run_discard(struct op_call *call, struct diag *diag)
                                        .event_type = op_text(call, "type")};
     op_texts(call, "aggregate", &aggregates, &discard->naggregates);
     discard->aggregates = aggregates;
+    /* A range cannot store an empty name. */
+    if (discard->event_type != NULL && *discard->event_type == '\0')
+        return diag_set(diag, STATUS_USAGE, "the event type must not be empty");
+    for (size_t i = 0; i < discard->naggregates; i++)
+        if (aggregates[i].len == 0)
+            return diag_set(diag, STATUS_USAGE,
+                            "an aggregate type must not be empty");
     status = discard_missed_run(&call->env, discard, diag);
     call->missing = status == STATUS_USAGE;
     return status;
