@@ -1,6 +1,7 @@
 #include "run/host/host_rollback.h"
 
 #include "app/deploy/apply/reserving.h"
+#include "app/deploy/facts/unsupervised_hosts.h"
 #include "engine/partition/instance.h"
 #include "engine/step/narrow.h"
 #include "run/host/host_parts.h"
@@ -93,6 +94,22 @@ static enum status note_refusal(struct host *host, struct diag *diag)
         &(struct deployment){.app = app, .script = app->script}, diag);
 }
 
+/* Older hosts must not abandon the scripts of a host without a supervisor. */
+static enum status announce(struct host *host, struct diag *diag)
+{
+    const struct coordinator *coordinator = &host->lease.coordinator;
+    struct host_rollback *r = &host->rollback;
+    enum status status = STATUS_OK;
+
+    if (host->options.supervised || !coordinator->joined)
+        return STATUS_OK;
+    if (r->beat_at == 0 || coordinator->beat_at - r->beat_at >
+                               host->app->settings->lease_duration_us / 2)
+        status = unsupervised_hosts_add(host->app, host->env.instance, diag);
+    r->beat_at = status == STATUS_OK ? coordinator->beat_at : 0;
+    return status;
+}
+
 enum status host_rollback_step(struct host *host, struct diag *diag)
 {
     struct host_rollback *r = &host->rollback;
@@ -100,8 +117,11 @@ enum status host_rollback_step(struct host *host, struct diag *diag)
     bool due;
     enum status status;
 
-    if (!host->options.stays || now < r->poll_at || !must_poll(host))
+    if (!host->options.stays)
         return STATUS_OK;
+    status = announce(host, diag);
+    if (status != STATUS_OK || now < r->poll_at || !must_poll(host))
+        return status;
     r->poll_at = now + rollback_interval(host->app);
     r->state.waits = awaits_owner(host);
     status = rollback_poll(host->app, &r->state, &due, diag);
@@ -129,6 +149,7 @@ enum status host_rollback_step(struct host *host, struct diag *diag)
 void host_rollback_interrupt(struct host *host)
 {
     host->rollback.state.polled_at = 0;
+    host->rollback.beat_at = 0;
 }
 
 const char *host_rollback_reason(const struct host *host)

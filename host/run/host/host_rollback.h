@@ -12,7 +12,9 @@ struct host;
 struct host_rollback {
     struct rollback state;
     int64_t poll_at, retry_at; /* monotonic */
-    struct diag refusal;       /* of the last try; its status is OK otherwise */
+    /* The last heartbeat that was seen since unsupervised_hosts_add, or 0. */
+    int64_t beat_at;
+    struct diag refusal; /* of the last try; its status is OK otherwise */
 };
 
 /** Call it before the host takes leases. A start that yields waits here, for a

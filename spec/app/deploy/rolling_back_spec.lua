@@ -104,6 +104,36 @@ dialect.each(function(database)
         assert.same({ 8, 0 }, { seen "Paid", seen "Refunded" })
       end)
 
+      -- An unrelated host serves as a clock, because it goes back after a shorter silence.
+      local function outlast_silence()
+        local function other(script)
+          return (script:gsub('"c"', '"d"'):gsub("Paid", "Sent"):gsub("Refunded", "Lost"))
+        end
+        start("clock", other(PAID))
+        start("tick", other(BOTH))
+        stop "tick"
+        append "Lost"
+        await_log("clock", "rolled back")
+      end
+
+      it("waits while a newer host with --workers 0 runs no consumer of the old scripts #slow", function()
+        abandon_after "1s"
+        for _, name in ipairs { "old", "new" } do
+          app:write(name .. "/handlers/shared.lua",
+            PRELUDE .. 'return m.listener "shared" { start = "now", on = { Never = note } }')
+        end
+        start("old", PAID)
+        write("new", (PAID:gsub('"c"', '"taker"'):gsub("beginning", "now")))
+        hosts.new = await.running(app, on("new", "run", "--workers", "0"))
+        await_log("old", "has stopped")
+        outlast_silence()
+        assert.not_matches("rolled back", hosts.old:err())
+        stop("new", "KILL")
+        await_log("old", "rolled back")
+        append "Paid"
+        await_seen("Paid", 8)
+      end)
+
       if database.name ~= "sqlite" then return end
 
       it("stays with the newer scripts while no consumer waits for them #slow", function()
@@ -113,15 +143,7 @@ dialect.each(function(database)
         stop "new"
         append "Paid"
         await_seen("Paid", 8)
-        -- An unrelated host serves as a clock, because it goes back after a shorter silence.
-        local function other(script)
-          return (script:gsub('"c"', '"d"'):gsub("Paid", "Sent"):gsub("Refunded", "Lost"))
-        end
-        start("clock", other(PAID))
-        start("tick", other(BOTH))
-        stop "tick"
-        append "Lost"
-        await_log("clock", "rolled back")
+        outlast_silence()
         assert.not_matches("rolled back", hosts.old:err())
         append("Refunded", "Paid")
         await_seen("Paid", 16)
@@ -226,6 +248,32 @@ dialect.each(function(database)
       await_letters(8)
       assert.equal(0, seen "Refunded")
     end)
+
+    for name, case in pairs {
+      ["a named type"] = { BOTH },
+      ['a type of "*" #slow'] = { listener '["*"] = note', "--type", "Refunded" },
+    } do
+      it("records the events that follow discard-missed, without a poll of the old host: " .. name, function()
+        app:configure((CONFIG:gsub('"3s"', '"60s"')))
+        roll_out(case[1], PAID)
+        start "old"
+        append("Refunded", "Paid")
+        await_seen("Paid", 8)
+        process.signal(hosts.old:worker(), "STOP")
+        local ok, problem = pcall(function()
+          app:ok(on("new", "discard-missed", "c", unpack(case, 2)))
+          append("Refunded", "Paid")
+          await_seen("Paid", 16)
+        end)
+        process.signal(hosts.old:worker(), "CONT")
+        assert(ok, problem)
+        stop "new"
+        stop "old"
+        app:ok(on("old", "run", "--until-idle"))
+        assert.same({ 8, 8 }, { app:count "CONSUMER_UNDELIVERED_MESSAGES",
+          app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'DEAD_LETTER' AND message_position > 16" })
+      end)
+    end
 
     it("keeps that record for as long as the restarted host runs #slow", function()
       local function recorded_at()

@@ -22,6 +22,7 @@
 #include "app/deploy/apply/activation.h"
 #include "app/deploy/apply/reserving.h"
 #include "app/deploy/facts/later_hosts.h"
+#include "app/deploy/facts/unsupervised_hosts.h"
 #include "app/running_hosts.h"
 #include "engine/rows/reservation.h"
 
@@ -124,15 +125,19 @@ static enum status watch(struct activations *known, struct rollback *r,
     struct application *app = known->deployment->app;
     const int64_t elapsed = clock_monotonic() - r->polled_at;
     struct later_hosts later;
+    bool runs = false;
     enum status status = release_watch(&known->state, &known->release, diag);
 
+    if (status == STATUS_OK)
+        status = unsupervised_hosts_follow(&known->state, &known->release,
+                                           &runs, diag);
     if (status == STATUS_OK)
         status = later_hosts_read(app, &known->state, &known->manifest,
                                   &known->release, &later, diag);
     if (status != STATUS_OK)
         return status;
-    /* A newer host may have come and gone unseen. */
-    if (elapsed > running_hosts_timeout(app) ||
+    /* A newer host runs, or may have come and gone unseen. */
+    if (runs || elapsed > running_hosts_timeout(app) ||
         r->newest != known->release.newest)
         r->polled_at = 0;
     /* An interrupted rollback must end, even if no consumer waits any more. */

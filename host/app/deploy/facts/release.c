@@ -268,6 +268,17 @@ enum status release_write(const struct state_table *state,
     return status;
 }
 
+bool release_is_followed_by(const struct release *release, struct text version)
+{
+    for (size_t i = 0; i < release->count; i++) {
+        const int64_t number = number_of(release->all[i].value);
+
+        if (text_equal(version, text_of(release->all[i].name)))
+            return number > release->number && number <= release->newest;
+    }
+    return false;
+}
+
 struct search {
     const struct release *release;
     int64_t *seen_at;
@@ -277,17 +288,11 @@ static enum status take_version(void *arg, struct db_rows *row,
                                 struct diag *diag)
 {
     const struct search *search = arg;
-    const struct release *release = search->release;
 
     (void)diag;
-    for (size_t i = 0; i < release->count; i++) {
-        const int64_t number = number_of(release->all[i].value);
-
-        if (db_get_timestamp(row, 1) > *search->seen_at &&
-            number > release->number && number <= release->newest &&
-            text_equal(db_get_text(row, 0), text_of(release->all[i].name)))
-            *search->seen_at = db_get_timestamp(row, 1);
-    }
+    if (db_get_timestamp(row, 1) > *search->seen_at &&
+        release_is_followed_by(search->release, db_get_text(row, 0)))
+        *search->seen_at = db_get_timestamp(row, 1);
     return STATUS_OK;
 }
 

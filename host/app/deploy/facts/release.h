@@ -76,6 +76,9 @@ enum status release_write(const struct state_table *state,
                           struct release *release,
                           struct diag *diag) MUST_CHECK;
 
+/** Whether those scripts are a later release of the same application. */
+bool release_is_followed_by(const struct release *release, struct text version);
+
 /** Sets *seen_at to the latest confirmation of a supervised host whose release
  * follows this one, or to 0. */
 enum status release_last_follower(struct application *app,
