@@ -107,6 +107,17 @@ local function check_nil(lint, source, d, open)
   end
 end
 
+--- The argument after the one that starts at `at`, if it is a string and nothing else.
+---@param source moontide.LintSource
+---@param at integer
+---@param close integer the parenthesis that ends the call
+---@return string?
+local function literal_after(source, at, close)
+  while at < close and source.tokens[at] ~= "," do at = (source.ends[at] or at) + 1 end
+  local alone = source.tokens[at + 2] == "," or at + 2 == close
+  return at < close and alone and source.tokens[at + 1] == '"' and source.values[at + 1] or nil
+end
+
 ---@param lint moontide.Lint
 ---@param source moontide.LintSource
 ---@param at integer the token `dispatch`
@@ -115,6 +126,12 @@ local function check_dispatch(lint, source, at)
   local meant = name and not lint.declared.decision[name] and near_aggregate(lint, name)
   if meant then
     warn(lint, source.name, source.lines[at], 'there is no aggregate "%s"; did you mean "%s"?', name, meant)
+  end
+  local aggregate = name and lint.declared.aggregate[name]
+  local command = aggregate and source.tokens[at + 3] == "," and literal_after(source, at + 4, source.ends[at + 1])
+  if command and not aggregate.command_functions[command] then
+    warn(lint, source.name, source.lines[at], 'the aggregate "%s" has no command "%s", so this dispatch will fail',
+      name, command)
   end
 end
 

@@ -51,6 +51,8 @@ describe("a silent mistake", function()
     { '["cart.Added"] = count', '["cart.Added"] = own.count', "has no function for cart.Added" },
     { '{ "cart" }', '{ "crat" }', '12: aggregates: there is no aggregate "crat"; did you mean "cart"?' },
     { 'dispatch("cart"', 'dispatch("carts"', '15: there is no aggregate "carts"' },
+    { 'dispatch("cart"', 'dispatch("cart", ("%s"):format(1, 2), "gone") ctx:dispatch("cart"',
+      '15: the aggregate "cart" has no command "gone"' },
     { '{ "cart" }', '{ "till" }', 'did you mean "shop.till"?' },
     { " e.payload.cents", " e.payload.cent", 'the events of "pay" has no "cent"; did you mean "cents"?' },
     { 'by "owner"', 'by "onwer"', 'has a member "onwer"; did you mean "owner"?' },
