@@ -346,6 +346,26 @@ dialect.only("sqlite", function(database)
       assert.equal("", app:expect(0, "append", "seed").err)
     end)
 
+    it("warns of a view that a renamed field breaks", function()
+      app:write("a.sql", "CREATE VIEW IF NOT EXISTS total AS SELECT sum(n) AS s FROM counts;")
+      declare(COUNTS:gsub("{ on", "{ fields = { n = t.integer { optional = true } }, on") .. ","
+        .. listener("", 'tables = "a.sql",'))
+      dev = start(app)
+      assert.not_matches("warning", dev.host:out() .. edit("+ 1", "+ 2"))
+      assert.matches("warning: the view total of acts cannot be read", edit("{ n = t", "{ m = t"))
+      dev:stop()
+    end)
+
+    it("keeps the observed connections of the flow after a save", function()
+      declare(listener 'ctx:emit("Done", {})')
+      dev = start(app)
+      append()
+      dev:await "event-capture #1 Done"
+      edit("{})", "{ a = 1 })")
+      assert.matches('"target":"event-capture"', curl "/v1/connections", 1, true)
+      dev:stop()
+    end)
+
     it("rebuilds no projection after the edit of a job", function()
       declare((COUNTS:gsub("{ on", '{ key = moontide.by_first "who", on')))
       app:write("handlers/job.lua", [[local moontide = require "moontide" return {

@@ -28,6 +28,7 @@ struct dev {
     struct dev_http http;
     struct dev_watch watch;
     struct dev_specs specs;
+    struct metrics *metrics;     /* outlast a save, for the console's flow */
     struct dev_version *current; /* the running or the last one, or NULL */
     struct dev_version *next;    /* loaded, and not started yet */
     struct timespec saved_at;
@@ -145,11 +146,10 @@ static enum status run_current(struct dev *dev,
     dev_screen_forget(&dev->screen);
     dev->screen.secrets = app->settings->inputs.secrets;
     dev->screen.warnings = script_warnings(app->script);
-    app->telemetry.metrics = mem_alloc(metrics_size());
+    app->telemetry.metrics = dev->metrics;
     dev->runs = true;
     status = dev_host_run(app, &options, started, diag);
     dev->runs = false;
-    mem_free(app->telemetry.metrics);
     app->telemetry.metrics = NULL;
     dev->screen.secrets = NULL;
     dev->screen.warnings = NULL;
@@ -252,7 +252,9 @@ enum status cli_dev(struct cli *cli, struct diag *diag)
         dev_screen_open(&dev.screen, cli, cli->settings.app_dir);
         dev_trace_init(&dev.trace, &dev.screen);
         dev_log_open(&log);
+        dev.metrics = mem_alloc(metrics_size());
         status = run(&dev, cli, diag);
+        mem_free(dev.metrics);
         dev_log_close(&log);
         dev_screen_close(&dev.screen);
     }

@@ -385,3 +385,39 @@ enum status dev_derived_discard(struct dev_change *change,
         try_resets(change);
     return status == STATUS_OK ? record(&w, diag) : status;
 }
+
+static void check_view(struct dev_change *change, const char *owner,
+                       const char *view)
+{
+    struct buffer text = BUFFER_EMPTY;
+    struct db_sql sql;
+    struct diag diag;
+    int64_t count;
+    bool found;
+
+    buffer_append_string(&text, "SELECT count(*) FROM ");
+    db_print_name(change->app->db, view, &text);
+    buffer_append_string(&text, " WHERE 1 = 0");
+    sql = db_sql_make(buffer_text(&text), DB_PERSON);
+    if (db_query_int64(change->app->db, DB_BIND(&sql), &count, &found, &diag) ==
+        STATUS_PERMANENT)
+        dev_screen_say(change->screen, DEV_WARNING,
+                       "warning: the view %s of %s cannot be read: %s", view,
+                       owner, diag.message);
+    buffer_free(&text);
+}
+
+enum status dev_derived_check_views(struct dev_change *change,
+                                    struct diag *diag)
+{
+    struct manifest owned = {.count = 0};
+    const enum status status = state_table_list(
+        &change->state, DEV_STATE_OWNS, NULL, &change->arena, &owned.entries,
+        &owned.count, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < owned.count; i++)
+        if (object_of(owned.entries[i].key, VIEW) != NULL)
+            check_view(change, owned.entries[i].name,
+                       object_of(owned.entries[i].key, VIEW));
+    return status;
+}

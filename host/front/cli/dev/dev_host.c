@@ -1,5 +1,6 @@
 #include "front/cli/dev/dev_host.h"
 
+#include "front/cli/dev/dev_derived.h"
 #include "front/cli/dev/dev_effects.h"
 #include "front/cli/dev/dev_prepare.h"
 #include "front/kit/test_source.h"
@@ -112,6 +113,8 @@ static enum status start(struct run *run, struct application *app,
                             &options, &run->host, diag);
     if (status == STATUS_OK)
         status = dev_change_confirm(change, diag);
+    if (status == STATUS_OK)
+        status = dev_derived_check_views(change, diag);
     if (status == STATUS_OK)
         status = dev_prepare_retry(change, diag);
     trace->replays = !change->first;
