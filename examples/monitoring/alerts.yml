@@ -92,6 +92,14 @@ groups:
           summary: "Saga {{ $labels.saga }} has missing replies, or overdue or dead deadlines."
           description: Run moontide status.
 
+      - alert: MoontideSagaUnresolved
+        expr: max by (job, saga) (moontide_sagas_unresolved) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Saga {{ $labels.saga }} has problems that only a person can settle, such as a double charge."
+          description: Run moontide sagas list --state unresolved.
+
       - alert: MoontideJobsFailed
         expr: max by (job, listener) (moontide_jobs_failed + moontide_jobs_blocked) > 0
         for: 5m

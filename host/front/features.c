@@ -13,17 +13,32 @@
 #include "app/ops/replay/op_diff.h"
 
 extern const struct op op_dead_letter_groups[], op_dead_letters[], op_close[],
-    op_sagas[], op_saga_actions[], op_declarations[], op_event_search[];
+    op_sagas[], op_saga_actions[], op_saga_resolve[], op_declarations[],
+    op_event_search[];
 extern const struct feature outbox_feature, inbox_feature, jobs_feature,
     archive_feature, erasure_feature, query_feature, notes_feature;
 
 static const struct feature core = {
-    .ops = (const struct op *const[]){
-        op_consumers, op_dead_letters, op_deadlines, op_declarations, op_diff,
-        op_event_search, op_events, op_dead_letter_export,
-        op_dead_letter_groups, op_read_models, op_history, op_aggregates,
-        op_close, op_sagas, op_saga_actions, op_scripts, op_tags, op_topics,
-        NULL}};
+    .ops = (const struct op *const[]){op_consumers,
+                                      op_dead_letters,
+                                      op_deadlines,
+                                      op_declarations,
+                                      op_diff,
+                                      op_event_search,
+                                      op_events,
+                                      op_dead_letter_export,
+                                      op_dead_letter_groups,
+                                      op_read_models,
+                                      op_history,
+                                      op_aggregates,
+                                      op_close,
+                                      op_sagas,
+                                      op_saga_actions,
+                                      op_saga_resolve,
+                                      op_scripts,
+                                      op_tags,
+                                      op_topics,
+                                      NULL}};
 
 /* The order is that of the tasks' steps, and of the parts of `status`. */
 const struct feature *const features_all[] = {

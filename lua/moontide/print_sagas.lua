@@ -6,6 +6,23 @@ local COLUMNS = {
   { "pending step", function(saga) return saga.step and ("%s (%s)"):format(saga.step, saga.step_state) end },
 }
 
+--- Adds a column of open problems if any of the sagas has one.
+---@param sagas table[]
+---@return moontide.print.Item[]
+local function columns_of(sagas)
+  local open = {}
+  for _, saga in ipairs(sagas) do
+    for _, p in ipairs(saga.problems or {}) do
+      if not p.resolved_at then
+        open[saga] = ("%s%s (%s)"):format(open[saga] and open[saga] .. ", " or "", p.step, p.problem)
+      end
+    end
+  end
+  local columns = { unpack(COLUMNS) }
+  columns[#columns + 1] = next(open) and { "unresolved", function(saga) return open[saga] end } or nil
+  return columns
+end
+
 --- A field with one line for each item of a list.
 ---@param label string
 ---@param describe fun(item: table): string
@@ -13,7 +30,7 @@ local COLUMNS = {
 local function each(label, describe)
   return { label, function(saga)
     local lines = {}
-    for i, item in ipairs(saga[label .. "s"]) do lines[i] = describe(item) end
+    for i, item in ipairs(saga[label .. "s"] or {}) do lines[i] = describe(item) end
     return lines
   end }
 end
@@ -40,8 +57,17 @@ local function operator_lines(saga)
   return lines
 end
 
+---@param p table
+---@return string
+local function problem_line(p)
+  return ("%s %s: step '%s' %s (command %s); %s"):format(p.raised_at or "", p.problem, p.step, p.cause, p.command_id,
+    p.resolved_at and ("resolved at %s: %s"):format(p.resolved_at, p.note or "")
+    or p.remedy .. ", then run `moontide sagas resolve`")
+end
+
 local FIELDS = {
   { "saga", "type" }, "id", "state", { "started at", "begun_at" }, "completed at", "outcome",
+  each("problem", problem_line),
   each("deadline", function(d) return ("%s, due at %s, %s"):format(d.name, d.due_at, d.status) end),
   each("association", function(a) return a.name .. "=" .. a.value .. (a.released and ", released" or "") end),
   { "operator", operator_lines }, "data", "revision", "instance", "id_namespace", "version",
@@ -84,7 +110,8 @@ end
 local function swept(done, outcome)
   return function(out, result)
     for _, refusal in ipairs(result.refusals) do out.write("refused: " .. out.safe(refusal.reason) .. "\n", true) end
-    if not out:dry_run(result, COLUMNS, "saga", done) then
+    if result.warning then out.write("warning: " .. out.safe(result.warning) .. "\n", true) end
+    if not out:dry_run(result, columns_of(result.rows or {}), "saga", done) then
       out:say("%s %s", out:count(result.changed, "saga"), result.changed > 0 and outcome:format(done) or done)
     end
     if result.skipped > 0 then out:note("%s skipped: nothing to do", out:count(result.skipped, "saga")) end
@@ -101,7 +128,7 @@ local BY_HOST = "will be %s by a running host, or the next host to start"
 return {
   documents = { data = true },
   list = function(out, page)
-    out:rows(page.sagas, COLUMNS, "no sagas")
+    out:rows(page.sagas, columns_of(page.sagas), "no sagas")
     out:rest(page, page.sagas)
   end,
   show = function(out, saga)
@@ -121,6 +148,13 @@ return {
       request.dry_run and "dry run: " or "", saga, request.dry_run and "would" or "will")
   end,
   confirm = ordered "marked as done",
+  resolve = function(out, result)
+    local saga = ("saga '%s' of type '%s'"):format(out.argument "id", out.argument "type")
+    if result.changed == 0 then return out:say("%s has no open problem: nothing changed", saga) end
+    out:say("%s%s of %s %s", result.dry_run and "dry run: " or "", out:count(result.problems, "problem"), saga,
+      result.dry_run and "would be resolved" or "resolved")
+  end,
+  resolve_many = swept("resolved", "%s"),
   retry_many = swept("retried", BY_HOST),
   cancel_many = swept("cancelled", BY_HOST),
   delete_many = swept("deleted", "%s; staged messages stay in the outbox"),

@@ -164,7 +164,7 @@ static void forget_unread(struct status_report *report)
     if ((report->unread & UNREAD_DEADLINES) != 0)
         report->ndeadlines = 0;
     if ((report->unread & UNREAD_SAGAS) != 0)
-        report->nsagas = 0;
+        report->nsagas = report->nunresolved = 0;
     if ((report->unread & UNREAD_COMPACTION) != 0)
         report->ncompactions = 0;
     if ((report->unread & UNREAD_ACTIVITY) != 0)

@@ -243,6 +243,14 @@ struct status_saga {
     bool all_silent; /* none of these steps can have been rejected */
 };
 
+/** The sagas of one type that have an open problem. */
+struct status_unresolved {
+    const char *type;
+    int64_t count;
+    const char *example;                /* id of one of the sagas */
+    const struct saga_problem *problem; /* of the example, or NULL */
+};
+
 /** A problem in machine-readable form. */
 struct status_finding {
     size_t problem;      /* index of its sentence in status_report.problems */
@@ -277,6 +285,8 @@ struct status_report {
     int64_t deadline_us; /* current time on the deadlines' clock */
     struct status_saga *sagas;
     size_t nsagas;
+    struct status_unresolved *unresolved;
+    size_t nunresolved;
     const struct feature *const *features;
     void **parts;          /* by feature; see app/status/status_part.h */
     bool *parts_unread;    /* by feature */

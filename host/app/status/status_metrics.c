@@ -105,6 +105,11 @@ static void write_sagas(struct exposition *e,
         exposition_gauge(e, "saga_unanswered_steps", saga->count,
                          "Saga steps whose reply is missing");
     }
+    for (size_t i = 0; i < report->nunresolved; i++) {
+        exposition_labels(e, "saga", report->unresolved[i].type);
+        exposition_gauge(e, "sagas_unresolved", report->unresolved[i].count,
+                         "Sagas with a problem that only a person can settle");
+    }
 }
 
 void status_metrics_write(const struct status_report *report,

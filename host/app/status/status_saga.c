@@ -4,6 +4,7 @@
 #include "app/deploy/facts/step_order.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/status/status_word.h"
+#include "model/saga/saga_list.h"
 #include "model/saga/saga_restart.h"
 #include "model/saga/saga_step_store.h"
 #include "sql_statements.h"
@@ -13,16 +14,20 @@
 struct reading {
     const struct status_request *request;
     struct status_report *report;
+    bool has_steps; /* the table has any row */
 };
 
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
-    const struct reading *reading = arg;
+    struct reading *reading = arg;
     struct status_report *report = reading->report;
     const char *consumer = reading->request->consumer;
 
     (void)diag;
-    if (consumer != NULL && !text_equal(db_get_text(row, 0), text_of(consumer)))
+    reading->has_steps = true;
+    if (db_get_int64(row, 2) == 0 ||
+        (consumer != NULL &&
+         !text_equal(db_get_text(row, 0), text_of(consumer))))
         return STATUS_OK;
     report->sagas = arena_grow(&report->arena, report->sagas, report->nsagas,
                                sizeof(*report->sagas));
@@ -182,15 +187,66 @@ enum status status_saga_inspect(struct status_reading *reading,
     return status;
 }
 
+static enum status take_unresolved(void *arg, struct db_rows *row,
+                                   struct diag *diag)
+{
+    const struct reading *reading = arg;
+    struct status_report *report = reading->report;
+    const char *consumer = reading->request->consumer;
+
+    (void)diag;
+    if (consumer != NULL && !text_equal(db_get_text(row, 0), text_of(consumer)))
+        return STATUS_OK;
+    report->unresolved = arena_grow(&report->arena, report->unresolved,
+                                    report->nunresolved,
+                                    sizeof(*report->unresolved));
+    report->unresolved[report->nunresolved++] = (struct status_unresolved){
+        .type = arena_string(&report->arena, db_get_text(row, 0)),
+        .count = db_get_int64(row, 1),
+        .example = arena_string(&report->arena, db_get_text(row, 2)),
+    };
+    return STATUS_OK;
+}
+
+static enum status read_unresolved(struct application *app, struct reading *own,
+                                   struct diag *diag)
+{
+    struct status_report *report = own->report;
+    const struct names *names = &app->settings->names;
+    bool readable;
+    enum status status = saga_problems_readable(app->db, names, &readable,
+                                                diag);
+
+    if (status == STATUS_OK && readable)
+        status = db_rows_each(app->db, SQL(STATUS_SAGA_PROBLEMS),
+                              take_unresolved, own, diag);
+    for (size_t i = 0; status == STATUS_OK && i < report->nunresolved; i++) {
+        struct status_unresolved *u = &report->unresolved[i];
+        const struct saga_filter filter = {.type = u->type,
+                                           .saga_id = u->example,
+                                           .uncounted = true,
+                                           .names = names};
+        struct saga_list list;
+
+        status = saga_list_read(app->db, &filter, 1, &report->arena, &list,
+                                diag);
+        if (status == STATUS_OK && list.count > 0)
+            u->problem = saga_problems_open(&list.items->problems);
+    }
+    return status;
+}
+
 enum status status_saga_read(struct status_reading *reading, struct diag *diag)
 {
     struct application *app = reading->app;
     const struct status_request *request = reading->request;
     struct status_report *report = reading->report;
-    struct reading own = {request, report};
+    struct reading own = {request, report, false};
     enum status status = db_rows_each(app->db, SQL(STATUS_SAGA_STEPS), take_row,
                                       &own, diag);
 
+    if (status == STATUS_OK && own.has_steps)
+        status = read_unresolved(app, &own, diag);
     for (size_t i = 0; status == STATUS_OK && i < report->nsagas; i++)
         status = find_rejection(app, request, &report->sagas[i], &report->arena,
                                 diag);
@@ -217,8 +273,32 @@ static void describe(const struct status_saga *saga, struct buffer *sentence)
                   rejected ? "`retry --fresh` builds it again, " : "");
 }
 
+static void report_unresolved(struct status_report *report,
+                              const struct status_unresolved *u)
+{
+    struct buffer sentence = BUFFER_EMPTY;
+
+    buffer_printf(&sentence,
+                  "saga '%s': %" PRId64 " %s unresolved, for example saga '%s'",
+                  u->type, u->count, u->count == 1 ? "saga is" : "sagas are",
+                  u->example);
+    if (u->problem != NULL)
+        buffer_printf(&sentence, ", whose step '" TEXT_FORMAT "' %s: %s",
+                      TEXT_ARGS(u->problem->step),
+                      saga_problem_cause(u->problem),
+                      saga_problem_remedy(u->problem));
+    buffer_append_string(&sentence,
+                         "; `moontide sagas list --state unresolved` lists "
+                         "them, and `resolve --note` records what was done");
+    status_word_keep(report, true, &sentence);
+    status_word_classify(report, "sagas_unresolved", u->type, u->count, NULL);
+    buffer_free(&sentence);
+}
+
 void status_saga_problems(struct status_report *report)
 {
+    for (size_t i = 0; i < report->nunresolved; i++)
+        report_unresolved(report, &report->unresolved[i]);
     for (size_t i = 0; i < report->nsagas; i++) {
         const struct status_saga *saga = &report->sagas[i];
         struct buffer sentence = BUFFER_EMPTY;

@@ -224,10 +224,10 @@ static const struct cli_option rebuild_options[] = {
 };
 
 static const char *const sagas_words[] = {
-    "list", "show", "retry", "confirm", "cancel", "delete", NULL};
+    "list", "show", "retry", "confirm", "cancel", "resolve", "delete", NULL};
 
 static const struct cli_option sagas_options[] = {
-    {.name = "all", .doc = "retry, cancel or delete all sagas, or all of TYPE"},
+    {.name = "all", .doc = "act on all sagas, or all of TYPE"},
     {.name = NULL},
 };
 
@@ -646,7 +646,8 @@ const struct cli_subcommand cli_subcommands[] = {
      .ops = "inbox",
      .run = cli_inbox},
     {.name = "sagas",
-     .arguments = "[list|show|retry|confirm|cancel|delete] [TYPE [ID [STEP]]]",
+     .arguments =
+         "[list|show|retry|confirm|cancel|resolve|delete] [TYPE [ID [STEP]]]",
      .doc = "inspect, repair, cancel or delete sagas",
      .details =
          "TYPE is the name of a saga declaration, and ID identifies one saga. "
@@ -654,9 +655,13 @@ const struct cli_subcommand cli_subcommands[] = {
          "pending command or compensation with the same id. `confirm` marks it "
          "as done for STEP. `cancel` compensates the steps and ends the saga, "
          "unless its pivot was sent. The host that owns the saga, or the next "
-         "host to start, executes these three. `delete` removes a saga with "
-         "its deadlines and steps, but keeps its outbox messages; an active "
-         "saga requires --force. In place of ID, `retry`, `cancel` and "
+         "host to start, executes these three. `resolve` records that a person "
+         "has settled a saga's problems, such as a second success. `delete` "
+         "removes a saga with "
+         "its deadlines and steps, but keeps its outbox messages; an active or "
+         "unresolved "
+         "saga requires --force. In place of ID, `retry`, `cancel`, `resolve` "
+         "and "
          "`delete` take filters or --all, and exit with status 3 if any saga "
          "was refused. Completed sagas are kept for sagas.keep.",
      .options = sagas_options,

@@ -42,9 +42,9 @@ enum status cli_deadlines(struct cli *cli, struct diag *diag)
 enum status cli_sagas(struct cli *cli, struct diag *diag)
 {
     if (cli_given(cli, "all") && (cli->nargs > 2 || operator_is(cli, "list")))
-        return diag_set(
-            diag, STATUS_USAGE,
-            "--all is for sagas retry, cancel and delete without an id");
+        return diag_set(diag, STATUS_USAGE,
+                        "--all is for sagas retry, cancel, resolve and delete "
+                        "without an id");
     return operator_run(cli, NAMES("type", "id", "step"), NULL, diag);
 }
 

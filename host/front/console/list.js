@@ -12,6 +12,7 @@ import { buttons, facts, href, link, muted, notice, panel, table } from "./widge
  * @property {string} verb @property {string} route
  * @property {string} [many] the route for all matches, if it differs
  * @property {string} [warning] the consequence, if the operation loses data
+ * @property {string} [note] the label of a text that the dialog asks for, and sends as `note`
  * @property {(row: Row) => Api.Args | false} one the arguments for a row, or false if the row does not qualify
  */
 /**
@@ -58,6 +59,17 @@ function describe(filter) {
     : h("p", {}, "No filter is set.");
 }
 
+/**
+ * Asks for a confirmation. Resolves to the arguments that the answer adds, or to null.
+ * @param {string} label @param {Child} question @param {{warning?: string, note?: string}} operation
+ * @returns {Promise<Api.Args | null>}
+ */
+async function askFor(label, question, { warning, note }) {
+  const field = h("textarea");
+  if (!await confirm(label, [question, note && h("label", { class: "field" }, note, field)], !!warning)) return null;
+  return note ? { note: field.value } : {};
+}
+
 /** Splits ids into the lists of several requests. @param {string[]} ids */
 function portions(ids) {
   /** @type {string[][]} */
@@ -81,7 +93,8 @@ function portions(ids) {
  * @param {List<Row>} list @param {Operation<Row>} operation @param {string} label @param {Query} query
  * @param {number} visible the operation runs without a question if it changes no more rows than these
  */
-async function changeAll(list, { route, many = route, warning }, label, query, visible) {
+async function changeAll(list, operation, label, query, visible) {
+  const { route, many = route, warning, note } = operation;
   const typed = { ...query, ...typedFilter(), cursor: undefined };
   /** @type {Query} */
   const filter = { ...list.filter(typed), ...list.status && { status: list.status } };
@@ -98,8 +111,9 @@ async function changeAll(list, { route, many = route, warning }, label, query, v
   }
   const question = [h("p", {}, h("strong", {}, plural(total, list.noun)), total === 1 ? " matches. " : " match. ", warning),
     describe(filter), refused];
-  if ((warning || refused || edited || total > visible) && !await confirm(label, question, !!warning)) return;
-  await send(label, many, portions(ids).map((part) => ({ ...filter, ids: part })));
+  const answer = warning || note || refused || edited || total > visible ? await askFor(label, question, operation) : {};
+  if (!answer) return;
+  await send(label, many, portions(ids).map((part) => ({ ...filter, ...answer, ids: part })));
   if (edited) location.hash = href(list.screen, typed);
 }
 
@@ -116,13 +130,14 @@ export function bulkButton(list, operation, query, visible = 0) {
 }
 
 /** @template Row @param {List<Row>} list @param {Operation<Row>} operation @param {Row[]} rows the selected rows */
-function selectionButton({ noun }, { verb, route, warning, one }, rows) {
+function selectionButton({ noun }, { verb, route, warning, note, one }, rows) {
   const label = `${verb} selected`, requests = rows.map(one).filter((args) => args !== false);
   async function onclick() {
     const question = h("p", {}, h("strong", {}, plural(requests.length, noun)), " selected. ", warning);
-    if (warning && !await confirm(label, question, true)) return;
+    const answer = warning || note ? await askFor(label, question, { warning, note }) : {};
+    if (!answer) return;
     selected.clear();
-    await send(label, route, requests);
+    await send(label, route, requests.map((args) => ({ ...args, ...answer })));
   }
   return requests.length > 0 && h("button", { class: warning && "careful", "data-key": label, onclick }, label);
 }

@@ -57,6 +57,8 @@ const KINDS = {
   reload_refused: { label: "reload", tone: "bad", href: () => href("scripts"), text: () => "refused the saved scripts" },
   sagas_stuck: { label: "stuck", tone: "bad", href: (type) => href("sagas", { type, state: "stuck" }),
     text: (n) => `has ${plural(n, "compensation")} without success` },
+  sagas_unresolved: { label: "unresolved", tone: "bad", href: (type) => href("sagas", { type, state: "unresolved" }),
+    text: (n) => `has ${plural(n, "saga")} that only a person can settle` },
   inbox_gaps: { label: "gap", tone: "bad", href: (inbox) => href("inbox", { inbox }), text: (n) => `has ${plural(n, "gap")}` },
   dead_letters: { label: "dead letters", tone: "bad", href: consumer, text: (n) => `has ${plural(n, "dead letter")}`,
     button: (name) => retry(letterList, { consumer: name }) },

@@ -11,8 +11,27 @@ import { badge, buttons, empty, heading, link, muted, namesOf, panel, table, ton
 const AWAITING = ["SENT", "OVERDUE", "COMPENSATING", "STUCK"];
 const DONE = { retry: "resent", fresh: "replaced", confirm: "confirmed", cancel: "cancelled the saga during" };
 
+const NOTE = "What was done about the problems";
+
+/** @param {Api.Saga} saga */
+const openProblems = ({ problems = [] }) => problems.filter((p) => !p.resolved_at);
+
 /** A pending compensation or a missing reply matters more than the outcome. @param {Api.Saga} saga */
 const sagaBadge = ({ state, outcome, step_state: step }) => badge(step && step !== "SENT" ? step : outcome ?? state);
+
+/** @param {Api.Saga} saga */
+function problemPanel(saga) {
+  const { type, id, problems = [] } = saga;
+  return problems.length > 0 && panel("Problems", table(problems, (p) => p.command_id, {
+    "Problem": (p) => `The step ${p.step} ${p.cause}.`,
+    "Command id": (p) => h("code", {}, p.command_id),
+    "Raised": (p) => time(p.raised_at),
+    "Resolved": (p) => p.resolved_at ? time(p.resolved_at) : badge("unresolved"),
+    "Remedy or note": (p) => p.resolved_at ? p.note : p.remedy,
+  }), openProblems(saga).length > 0 && actionWith("Resolve", "sagas/{type}/{id}/resolve",
+    "This only records your note. Nothing is sent or undone.",
+    { name: NOTE, create: () => h("textarea"), args: ({ value }) => ({ type, id, note: value }) }));
+}
 
 /** The command and compensation of a step as intervals. @param {Api.Step} step @param {Api.StepRule} [rule] */
 function spansOf(step, rule) {
@@ -84,6 +103,7 @@ async function detail(type, id, declared) {
         `The steps of the saga ${id} are compensated, and the saga ends.`),
       action("Delete", "sagas/{type}/{id}/delete", { type, id, force: true },
         `The saga ${id} is deleted with its steps and deadlines. No compensations run.`)),
+    problemPanel(saga),
     saga.steps.length > 0 && panel("Steps", timeline(saga, declared?.steps ?? [])),
     saga.deadlines.length > 0 && panel("Deadlines", table(saga.deadlines, deadlineList.key, deadlineList.cells)),
     saga.associations.length > 0 && panel("Associations", table(saga.associations, (a) => `${a.name}=${a.value}`, {
@@ -106,6 +126,7 @@ export const sagaList = {
     "Type": (s) => s.type,
     "State": sagaBadge,
     "Pending step": (s) => s.step,
+    "Unresolved": (s) => openProblems(s).map((p) => `${p.step} ${p.cause}`).join("; "),
     "Began": (s) => time(s.begun_at),
     "Ended": (s) => time(s.completed_at),
   },
@@ -116,6 +137,8 @@ export const sagaList = {
     { verb: "Cancel", route: "sagas/{type}/{id}/cancel", many: "sagas/cancel",
       one: ({ type, id, state, step }) => state === "active" && step !== null && { type, id },
       warning: "Their steps are compensated, and the sagas end." },
+    { verb: "Resolve", route: "sagas/{type}/{id}/resolve", many: "sagas/resolve", note: NOTE,
+      one: (saga) => openProblems(saga).length > 0 && { type: saga.type, id: saga.id } },
     { verb: "Delete", route: "sagas/{type}/{id}/delete", many: "sagas/delete", one: ({ type, id }) => ({ type, id, force: true }),
       warning: "Their steps and deadlines are deleted too. No compensations run." },
   ],
@@ -128,18 +151,20 @@ export async function sagas({ query, status, declarations }) {
   /** @param {string} state @returns {(name: string) => Child} */
   const steps = (state) => (name) => link(
     count(status.sagas.find((s) => s.saga_type === name && s.state === state.toUpperCase())?.steps ?? 0), "sagas", { type: name, state });
-  const names = [...new Set([...namesOf(declarations, "saga"), ...status.sagas.map((s) => s.saga_type)])];
+  const unresolved = new Map(status.findings.filter((f) => f.kind === "sagas_unresolved").map((f) => [f.subject ?? "", f.count]));
+  const names = [...new Set([...namesOf(declarations, "saga"), ...status.sagas.map((s) => s.saga_type), ...unresolved.keys()])];
   return [
     heading("Sagas", "Long-running processes with their steps and deadlines"),
     names.length > 0 && panel("Types", table(names, (name) => name, {
       "Type": (name) => link(name, "sagas", { type: name }),
       "Stuck": steps("stuck"),
       "Overdue": steps("overdue"),
+      "Unresolved": (name) => link(count(unresolved.get(name) ?? 0), "sagas", { type: name, state: "unresolved" }),
       "Dead deadlines": (name) => link(count(status.deadlines.find((d) => d.saga_type === name)?.dead_letters ?? 0),
         "deadlines", { type: name, status: "DEAD_LETTER" }),
     }), muted("A compensation is stuck, and a command overdue, if it is unanswered or rejected.")),
     filters("sagas", query, {
-      type: ["", ...names], state: ["", "active", "stuck", "overdue", "unanswered", "completed"],
+      type: ["", ...names], state: ["", "active", "stuck", "overdue", "unanswered", "unresolved", "completed"],
       outcome: ["", "completed", "compensated", "cancelled"], id: "", text: "Id, state", ...PERIOD,
     }),
     await pagedList(sagaList, query),

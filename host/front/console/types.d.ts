@@ -95,7 +95,11 @@ declare namespace Api {
   }
   interface Saga {
     type: string; id: string; state: string; outcome: string | null; step: string | null; step_state: string | null;
-    begun_at: string; completed_at?: string;
+    begun_at: string; completed_at?: string; problems?: SagaProblem[];
+  }
+  interface SagaProblem {
+    problem: string; step: string; command_id: string; cause: string; remedy: string;
+    raised_at: string | null; resolved_at: string | null; note: string | null;
   }
   interface Step {
     step: string; round: number; state: string; sends: number; compensation_sends: number;

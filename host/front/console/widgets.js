@@ -7,7 +7,7 @@ const TONES = {
   good: ["running", "succeeded", "completed", "done", "published", "live", "up to date"],
   info: ["active", "sent", "pending", "processing", "rebuilding", "replaying"],
   warn: ["paused", "waiting", "blocked", "overdue", "compensating", "compensated", "cancelled", "timed out", "retrying"],
-  bad: ["halted", "failed", "failing", "stuck", "parked", "dead letter", "dead letter key", "expired"],
+  bad: ["halted", "failed", "failing", "stuck", "parked", "dead letter", "dead letter key", "expired", "unresolved"],
 };
 
 /** @param {string} state */

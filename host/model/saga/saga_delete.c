@@ -2,6 +2,7 @@
 
 #include "engine/operate/operate_deadlines.h"
 #include "model/saga/saga_deadline.h"
+#include "model/saga/saga_problem.h"
 #include "model/saga/saga_step_store.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
@@ -67,6 +68,7 @@ static enum status delete_parts(struct db *db, const struct names *names,
 {
     struct text *ids = arena_alloc(arena, count * sizeof(*ids));
     struct db_value instances;
+    int64_t steps = 0;
     enum status status;
 
     for (size_t i = 0; i < count; i++) {
@@ -81,9 +83,13 @@ static enum status delete_parts(struct db *db, const struct names *names,
     if (status == STATUS_OK)
         status = delete_optional(db, names, TABLE_SAGA_REVISIONS,
                                  SQL_SAGA_REVISIONS_DELETE, &instances, diag);
-    if (status != STATUS_OK)
+    if (status == STATUS_OK)
+        status = db_execute(db, SQL(SAGA_STEPS_DELETE, instances), &steps,
+                            diag);
+    if (status != STATUS_OK || steps == 0)
         return status;
-    return db_execute(db, SQL(SAGA_STEPS_DELETE, instances), NULL, diag);
+    return delete_optional(db, names, TABLE_SAGA_ROUNDS, SQL_SAGA_ROUNDS_DELETE,
+                           &instances, diag);
 }
 
 static enum status delete_instances(struct db *db, const char *name,
@@ -166,6 +172,32 @@ static enum status refuse(const struct saga_step_subject *subject,
                     saga_step_state_word(awaited->state));
 }
 
+static enum status check_resolved(const struct operate_env *env,
+                                  const struct saga_step_subject *subject,
+                                  const struct uuid *instance,
+                                  struct arena *arena, struct diag *diag)
+{
+    struct saga_problems problems = {.count = 0};
+    const struct saga_problem *open;
+    bool readable;
+    enum status status = saga_problems_readable(env->db, env->names, &readable,
+                                                diag);
+
+    if (status == STATUS_OK && readable)
+        status = saga_problems_read(env->db, instance, 1, arena, &problems,
+                                    diag);
+    open = saga_problems_open(&problems);
+    if (status != STATUS_OK || open == NULL)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "saga '" TEXT_FORMAT "' of type '" TEXT_FORMAT
+                    "' is unresolved, because its step '" TEXT_FORMAT
+                    "' %s: nothing was deleted; run `moontide sagas resolve` "
+                    "first, or use --force to delete it",
+                    TEXT_ARGS(subject->saga_id), TEXT_ARGS(subject->saga_type),
+                    TEXT_ARGS(open->step), saga_problem_cause(open));
+}
+
 /* Finds the saga and locks its row first, like every writer of a saga. */
 static enum status find(const struct operate_env *env,
                         const struct saga_step_subject *subject, bool force,
@@ -198,7 +230,9 @@ static enum status find(const struct operate_env *env,
     deletion->instance = found->row.id;
     deletion->completed = found->completed;
     deletion->steps = (int64_t)steps.nrows;
-    return STATUS_OK;
+    return force || steps.nrows == 0
+               ? STATUS_OK
+               : check_resolved(env, subject, &found->row.id, arena, diag);
 }
 
 static enum status delete_one(const struct operate_env *env,

@@ -1,7 +1,8 @@
 /*
- * Saga delete -- deletes sagas with their deadlines and steps, conditional on
- * the version that was read. Their staged outbox messages remain. Retention
- * deletes long-completed sagas, and an operator may delete any saga.
+ * Saga delete -- deletes sagas with their deadlines, steps and rounds,
+ * conditional on the version that was read. Their staged outbox messages
+ * remain. Retention deletes long-completed sagas, and an operator may delete
+ * any saga.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_DELETE_H
 #define HOST_MODEL_SAGA_SAGA_DELETE_H
@@ -38,8 +39,9 @@ struct saga_deletion {
 
 /**
  * Deletes one saga in its own transaction, which waits for a running host's
- * current batch. Without `force`, REFUSED if the saga is active or still awaits
- * a reply. FAILED if it does not exist. May also return CONFLICT.
+ * current batch. Without `force`, REFUSED if the saga is active, still awaits
+ * a reply or has an open problem. FAILED if it does not exist. May also return
+ * CONFLICT.
  */
 enum status saga_delete(const struct operate_env *env,
                         const struct names *names,

@@ -1,5 +1,6 @@
 #include "model/saga/saga_list.h"
 
+#include "base/map.h"
 #include "sql_statements.h"
 
 #include <stdlib.h>
@@ -58,6 +59,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         .outcome = copy_column(reading->arena, row, 5),
         .step = copy_column(reading->arena, row, 6),
         .step_state = copy_column(reading->arena, row, 7),
+        .has_steps = db_get_int64(row, 8) > 0,
     };
     item->instance.saga_id = arena_copy(reading->arena, db_get_text(row, 2));
     if (item->instance.completed)
@@ -73,6 +75,39 @@ static int by_type_and_id(const void *a, const void *b)
     return order != 0 ? order
                       : strcmp(one->instance.saga_id.data,
                                other->instance.saga_id.data);
+}
+
+static enum status add_problems(struct db *db, const struct saga_filter *filter,
+                                struct arena *arena, struct saga_list *list,
+                                struct diag *diag)
+{
+    struct uuid *ids = arena_alloc(arena, (list->count + 1) * sizeof(*ids));
+    struct saga_problems all = {.count = 0};
+    struct map by_id = {0};
+    size_t count = 0;
+    bool readable = filter->unresolved, added;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; i < list->count; i++) {
+        if (!list->items[i].has_steps)
+            continue;
+        ids[count] = list->items[i].instance.id;
+        (void)map_put(&by_id, uuid_bytes(&ids[count++]), (int64_t)i, &added);
+    }
+    if (count > 0 && !readable)
+        status = saga_problems_readable(db, filter->names, &readable, diag);
+    if (status == STATUS_OK && count > 0 && readable)
+        status = saga_problems_read(db, ids, count, arena, &all, diag);
+    for (size_t i = 0; i < all.count; i++) {
+        const int64_t at = map_get(&by_id, uuid_bytes(&all.items[i].instance));
+        struct saga_problems *own = &list->items[at].problems;
+
+        own->items = arena_grow(arena, own->items, own->count,
+                                sizeof(*own->items));
+        own->items[own->count++] = all.items[i];
+    }
+    map_free(&by_id);
+    return status;
 }
 
 enum status saga_list_read(struct db *db, const struct saga_filter *filter,
@@ -96,33 +131,42 @@ enum status saga_list_read(struct db *db, const struct saga_filter *filter,
         optional(filter->after_id),
     };
     struct reading reading = {arena, list};
-    bool found;
+    const enum sql_statement counts = filter->unresolved
+                                          ? SQL_SAGAS_UNRESOLVED_COUNT
+                                          : SQL_SAGAS_COUNT;
+    const enum sql_statement lists = filter->unresolved
+                                         ? SQL_SAGAS_UNRESOLVED_LIST
+                                         : SQL_SAGAS_LIST;
+    bool found, readable = true;
     enum status status = STATUS_OK;
 
     *list = (struct saga_list){.count = 0};
+    if (filter->unresolved)
+        status = saga_problems_readable(db, filter->names, &readable, diag);
     for (const struct catalog *catalog = db_catalog(db);
-         status == STATUS_OK && catalog != NULL;
+         status == STATUS_OK && readable && catalog != NULL;
          catalog = catalog_next(catalog)) {
         int64_t total = 0;
 
         if (!filter->uncounted)
             status = db_query_int64(
                 db,
-                DB_BIND_N(catalog_sql(catalog, SQL_SAGAS_COUNT), params,
-                          FILTER_PARAMS),
+                DB_BIND_N(catalog_sql(catalog, counts), params, FILTER_PARAMS),
                 &total, &found, diag);
         list->total += total;
         if (status == STATUS_OK)
             status = db_rows_each(
-                db, DB_BIND_ALL(catalog_sql(catalog, SQL_SAGAS_LIST), params),
-                take_row, &reading, diag);
+                db, DB_BIND_ALL(catalog_sql(catalog, lists), params), take_row,
+                &reading, diag);
     }
     if (list->count > 1)
         qsort(list->items, list->count, sizeof(*list->items), by_type_and_id);
     list->more = list->count > limit;
     if (list->more)
         list->count = limit;
-    return status;
+    return status == STATUS_OK && filter->names != NULL
+               ? add_problems(db, filter, arena, list, diag)
+               : status;
 }
 
 int64_t saga_begun_at(const struct uuid *id)

@@ -7,6 +7,7 @@
 
 #include "driver/db/search.h"
 #include "model/saga/saga_instance.h"
+#include "model/saga/saga_problem.h"
 
 /** Selects sagas. Borrowed. */
 struct saga_filter {
@@ -14,10 +15,12 @@ struct saga_filter {
     const char *saga_id;    /* NULL: any */
     bool active, completed; /* if neither is set, all sagas match */
     bool stuck, overdue;    /* has a step in one of the chosen states */
+    bool unresolved;        /* has an open problem; needs `names` */
     const char *outcome;    /* as in saga_listed; NULL: any */
     struct search search;   /* matches id and state; filters by start time */
     const char *after_type, *after_id; /* end of the previous page, or NULL */
     bool uncounted;                    /* the list needs no total */
+    const struct names *names;         /* NULL: the problems are not read */
 };
 
 /** A saga in a list. Its texts live in the caller's arena. The state of
@@ -29,6 +32,8 @@ struct saga_listed {
      * compensation; TEXT_NONE while the saga is active */
     struct text outcome;
     struct text step, step_state; /* the awaited step, or TEXT_NONE */
+    bool has_steps;
+    struct saga_problems problems;
 };
 
 struct saga_list {
@@ -38,7 +43,8 @@ struct saga_list {
     bool more;     /* another page follows */
 };
 
-/** Reads the first `limit` sagas, ordered by type and id. */
+/** Reads the first `limit` sagas, ordered by type and id. If the table of the
+ * problems cannot be read, no saga has one. */
 enum status saga_list_read(struct db *db, const struct saga_filter *filter,
                            size_t limit, struct arena *arena,
                            struct saga_list *list,

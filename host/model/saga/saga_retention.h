@@ -1,6 +1,6 @@
 /*
  * Saga retention -- deletes long-completed sagas with their deadlines and
- * steps, in small batches. The caller owns the transaction and the schedule.
+ * steps, in small batches. The caller owns the schedule.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_RETENTION_H
 #define HOST_MODEL_SAGA_SAGA_RETENTION_H
@@ -9,10 +9,19 @@
 #include "store/schema/names.h"
 
 /** Deletes up to `limit` sagas of any type that completed before the time
- * `before_us`, oldest first, and sets *count. CONFLICT if one of these sagas is
- * written concurrently. */
+ * `before_us`, oldest first, in the caller's transaction, and sets *count. A
+ * saga with an open problem stays. CONFLICT if one of these sagas is written
+ * concurrently. */
 enum status saga_retention_delete(struct db *db, const struct names *names,
                                   int64_t before_us, size_t limit,
                                   size_t *count, struct diag *diag) MUST_CHECK;
+
+/** Deletes the rounds whose saga is gone, among the `limit` that follow the
+ * instance *after. Version 0.6.0 leaves them. *after starts as zeros, and
+ * returns there at the end of the table. Sets *more if the next page is likely
+ * to have such rounds too. No transaction may be open. */
+enum status saga_retention_sweep(struct db *db, struct uuid *after,
+                                 size_t limit, bool *more,
+                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -4,13 +4,14 @@
 #include "app/deploy/facts/progress.h"
 #include "base/backoff.h"
 #include "engine/rows/owner.h"
+#include "model/saga/saga_problem.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#define KIND                                                                   \
-    "late-success"  /* the name is a saga; the key a step and source           \
-                     */
+/* The name is a saga, and the key a step and source. The value has the last
+ * position that was searched, and the last one from before the upgrade. */
+#define KIND "late-success"
 #define SPAN 100000 /* positions per batch */
 
 struct watch {
@@ -28,15 +29,45 @@ static void log_success(void *arg, const char *sentence)
               "%s", sentence);
 }
 
-static enum status store(const struct watch *w, const char *saga,
-                         const char *key, int64_t position, struct diag *diag)
+static enum status raise_problems(struct late_step *step, struct diag *diag)
 {
-    char value[24];
+    struct application *app = step->app;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < step->ncommands; i++) {
+        struct late_command *c = &step->commands[i];
+        struct saga_problem problem = {
+            .message_id = c->id,
+            .step = c->step,
+            .word = TEXT_LITERAL(SAGA_PROBLEM_LATE_REMOVED)};
+
+        if (!c->raises)
+            continue;
+        c->raises = false;
+        status = application_clock(app, &problem.raised_at, diag);
+        if (status == STATUS_OK)
+            status = saga_problem_raise(app->db, &app->settings->names,
+                                        text_of(step->saga->name), c->saga_id,
+                                        &problem, step->arena, diag);
+    }
+    return status;
+}
+
+/* The problems commit with the progress, so a crash loses none. */
+static enum status store(const struct watch *w, struct late_step *step,
+                         const char *key, int64_t position, int64_t upgrade,
+                         struct diag *diag)
+{
+    char value[48];
     enum status status = db_begin(w->state.db, diag);
 
-    (void)snprintf(value, sizeof(value), "%lld", (long long)position);
+    (void)snprintf(value, sizeof(value), "%lld %lld", (long long)position,
+                   (long long)upgrade);
     if (status == STATUS_OK)
-        status = state_table_put(&w->state, KIND, saga, key, value, diag);
+        status = raise_problems(step, diag);
+    if (status == STATUS_OK)
+        status = state_table_put(&w->state, KIND, step->saga->name, key, value,
+                                 diag);
     return db_end(w->state.db, status, diag);
 }
 
@@ -44,25 +75,35 @@ static enum status watch_source(struct watch *w, struct late_step *step,
                                 const struct declaration *source,
                                 struct diag *diag)
 {
-    struct late_search search = {source, 0, SPAN, log_success, step};
+    struct late_search search = {source,      0,    SPAN,
+                                 log_success, step, LATE_RAISES_NONE};
     struct buffer key = BUFFER_EMPTY;
     const char *stored = NULL;
-    int64_t before;
+    int64_t before = 0, upgrade = step->inherited ? LATE_RAISES_FUTURE : 0;
+    char *rest;
     enum status status = db_begin_read(w->state.db, diag);
 
     buffer_printf(&key, "%s %s", step->key, source->source);
     if (status == STATUS_OK)
         status = state_table_get(&w->state, KIND, source->name, key.data,
                                  &w->arena, &stored, diag);
-    search.after = before = stored != NULL ? strtoll(stored, NULL, 10) : 0;
+    if (stored != NULL) {
+        search.after = before = strtoll(stored, &rest, 10);
+        upgrade = strtoll(rest, NULL, 10);
+    }
+    if (step->app->has_saga_rounds || upgrade == LATE_RAISES_FUTURE)
+        search.raises_after = upgrade;
     /* Without an unconfirmed command, the first search skips the history. */
     if (status == STATUS_OK && stored == NULL)
         status = late_step_load(step, diag);
     if (status == STATUS_OK)
         status = late_step_search(step, &search, diag);
     db_rollback(w->state.db);
-    if (status == STATUS_OK && search.after != before)
-        status = store(w, source->name, key.data, search.after, diag);
+    if (status == STATUS_OK && upgrade == LATE_RAISES_FUTURE)
+        status = store(w, step, key.data, search.after, search.raises_after,
+                       diag);
+    else if (status == STATUS_OK && search.after != before)
+        status = store(w, step, key.data, search.after, upgrade, diag);
     w->batch->more |= search.after - before == SPAN;
     buffer_free(&key);
     return status;

@@ -77,7 +77,8 @@ dialect.each(function(database)
       promtool(app, "check metrics <scrape")
       for name in text:gmatch "# TYPE moontide_(%S+)" do assert.truthy(MANUAL:find("`" .. name .. "`"), name) end
       for name in (ALERTS .. DASHBOARD):gmatch "moontide_[%w_]+" do
-        assert.truthy(text:find("\n" .. name .. "[ {]") or name == "moontide_saga_unanswered_steps", name)
+        assert.truthy(text:find("\n" .. name .. "[ {]") or name == "moontide_saga_unanswered_steps"
+          or name == "moontide_sagas_unresolved", name)
       end
     end)
 

@@ -4,8 +4,8 @@
 -- these states  ?6 outcome  ?7 text  ?8 lowest row id  ?9 row id limit
 -- (each NULL: any)
 -- ?10 limit  ?11, ?12 after this saga type and id, or NULL
--- Gives: id, saga type, saga id, version, completed_at, outcome, and the name
--- and state of the pending step.
+-- Gives: id, saga type, saga id, version, completed_at, outcome, the name and
+-- state of the pending step, and the number of steps.
 SELECT i.id, i.saga_type, i.saga_id, i.version, i.completed_at,
        CASE WHEN i.completed_at IS NOT NULL THEN
          (SELECT CASE max(CASE WHEN o.state IN ('COMPENSATING', 'STUCK', 'COMPENSATED') THEN 2
@@ -18,7 +18,8 @@ SELECT i.id, i.saga_type, i.saga_id, i.version, i.completed_at,
            AND p.state IN ('SENT', 'OVERDUE', 'COMPENSATING', 'STUCK')),
        (SELECT min(p.state) FROM ${saga_steps_table} AS p
          WHERE p.instance_id = i.id
-           AND p.state IN ('SENT', 'OVERDUE', 'COMPENSATING', 'STUCK'))
+           AND p.state IN ('SENT', 'OVERDUE', 'COMPENSATING', 'STUCK')),
+       (SELECT count(*) FROM ${saga_steps_table} AS p WHERE p.instance_id = i.id)
   FROM ${saga_instances_table} AS i
  WHERE (?1::text IS NULL OR i.saga_type = ?1::text)
    AND (?2::text IS NULL OR i.saga_id = ?2::text)

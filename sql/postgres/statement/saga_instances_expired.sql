@@ -3,8 +3,9 @@
 -- forces a lookup of each saga's steps, because before the tables are analyzed
 -- the server would scan them all.
 -- ?1 completed before  ?2 limit
--- Gives: id, saga type, saga id, version.
-SELECT s.id, s.saga_type, s.saga_id, s.version
+-- Gives: id, saga type, saga id, version, number of steps.
+SELECT s.id, s.saga_type, s.saga_id, s.version,
+       (SELECT count(*) FROM ${saga_steps_table} AS n WHERE n.instance_id = s.id)
   FROM ${saga_instances_table} AS s
  WHERE s.completed_at < ?1::timestamptz
    AND NOT EXISTS (SELECT 1 FROM ${saga_steps_table} AS p

@@ -5,6 +5,7 @@
 #include "model/handler_unit.h"
 #include "model/outgoing.h"
 #include "model/saga/saga_declared.h"
+#include "model/saga/saga_problem.h"
 #include "sql_statements.h"
 
 /* No script declares this event type, because its prefix is reserved. */
@@ -36,6 +37,7 @@ bool late_step_open(struct late_step *s, const struct manifest *manifest,
     successes = manifest_get(manifest, d->name,
                              manifest_successes_key(entry->key, s->arena));
     s->key = entry->key;
+    s->inherited = successes == NULL;
     s->successes = manifest_list_read(successes != NULL ? successes : replies,
                                       s->arena, &s->nsuccesses);
     return s->nsuccesses > 0;
@@ -82,6 +84,7 @@ static enum status take_command(void *arg, struct db_rows *row,
     *c = (struct late_command){
         .saga_id = arena_copy(s->arena, db_get_text(row, 0)),
         .step = arena_copy(s->arena, db_get_text(row, 1)),
+        .id = id,
         .failed = is_state(db_get_text(row, 3), SAGA_STEP_FAILED),
         .sent_at = db_get_timestamp(row, 4)};
     (void)map_put(&s->by_command, arena_copy(s->arena, uuid_bytes(&id)), index,
@@ -94,10 +97,46 @@ static enum status take_command(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
+static enum status take_problem(void *arg, struct db_rows *row,
+                                struct diag *diag)
+{
+    const struct late_step *s = arg;
+    const struct uuid id = db_get_uuid(row, 0);
+    struct late_command
+        *c = &s->commands[map_get(&s->by_command, uuid_bytes(&id))];
+
+    (void)diag;
+    c->raised = true;
+    c->found = !db_is_null(row, 1);
+    return STATUS_OK;
+}
+
+static enum status load_problems(struct late_step *s, struct diag *diag)
+{
+    struct application *app = s->app;
+    struct text *ids = arena_alloc(s->arena, s->ncommands * sizeof(*ids));
+    bool readable;
+    const enum status status = saga_problems_readable(
+        app->db, &app->settings->names, &readable, diag);
+
+    if (status != STATUS_OK || !readable)
+        return status;
+    for (size_t i = 0; i < s->ncommands; i++) {
+        char id[UUID_TEXT_LEN + 1];
+
+        uuid_format(&s->commands[i].id, id);
+        ids[i] = arena_copy(s->arena, text_of(id));
+    }
+    return db_rows_each(app->db,
+                        SQL(SAGA_PROBLEMS_LATE, db_texts(ids, s->ncommands)),
+                        take_problem, s, diag);
+}
+
 enum status late_step_load(struct late_step *s, struct diag *diag)
 {
     const struct declaration *d = s->saga;
     struct text *names;
+    enum status status;
 
     if (s->loaded)
         return STATUS_OK;
@@ -105,10 +144,13 @@ enum status late_step_load(struct late_step *s, struct diag *diag)
     names = arena_alloc(s->arena, (d->nsteps + 1) * sizeof(*names));
     for (size_t i = 0; i < d->nsteps; i++)
         names[i] = d->steps[i].name;
-    return db_rows_each(s->app->db,
-                        SQL(SAGA_STEPS_UNCONFIRMED, db_string(d->name),
-                            db_texts(names, d->nsteps)),
-                        take_command, s, diag);
+    status = db_rows_each(s->app->db,
+                          SQL(SAGA_STEPS_UNCONFIRMED, db_string(d->name),
+                              db_texts(names, d->nsteps)),
+                          take_command, s, diag);
+    return status == STATUS_OK && s->required && s->ncommands > 0
+               ? load_problems(s, diag)
+               : status;
 }
 
 struct matching {
@@ -129,6 +171,9 @@ static void report(const struct matching *m, struct late_command *c)
     if (c->found)
         return;
     c->found = true;
+    c->raises = m->step->required && !c->raised &&
+                m->search->raises_after != LATE_RAISES_FUTURE &&
+                m->event->position > m->search->raises_after;
     buffer_printf(&text,
                   "step '" TEXT_FORMAT "' of saga '" TEXT_FORMAT
                   "' has got the late reply '" TEXT_FORMAT
@@ -139,6 +184,8 @@ static void report(const struct matching *m, struct late_command *c)
                   m->step->required
                       ? ", so nothing compensates a success: undo it manually"
                       : "; it had nothing to undo");
+    if (c->raised || c->raises)
+        buffer_append_string(&text, ", then run `moontide sagas resolve`");
     m->search->report(m->search->arg, text.data);
     buffer_free(&text);
 }
@@ -233,6 +280,8 @@ enum status late_step_search(struct late_step *s, struct late_search *search,
     if (status != STATUS_OK || m.status != STATUS_OK)
         return status != STATUS_OK ? status : m.status;
     end = high_water_mark_readable(s->app->db, &m.events.mark);
+    if (search->raises_after == LATE_RAISES_FUTURE)
+        search->raises_after = end;
     search->after = !needless && end - search->after > search->span
                         ? search->after + search->span
                         : end;

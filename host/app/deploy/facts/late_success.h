@@ -1,6 +1,6 @@
 /*
  * Late success -- finds the successes of a step that a saga no longer declares.
- * The saga does not read such a reply, so nothing records or compensates it.
+ * The saga does not read such a reply, so nothing compensates it.
  * The step's entries in the manifest still name its reply types.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_LATE_SUCCESS_H
@@ -13,9 +13,12 @@
 /** A command that a saga has stopped awaiting without having seen a success. */
 struct late_command {
     struct text saga_id, step;
+    struct uuid id;
     int64_t sent_at;
     bool failed; /* the receiver has reported a failure */
-    bool found;
+    bool found;  /* it was reported, or a person has resolved it */
+    bool raised; /* it has a problem `late_removed` */
+    bool raises; /* the search wants it to get one */
 };
 
 /** One removed step. Its functions run in the caller's transaction. */
@@ -26,6 +29,7 @@ struct late_step {
     struct arena *arena;
     const char *key; /* see saga_declared_key */
     bool required;   /* it was compensated, or the pivot */
+    bool inherited;  /* only 0.6.0 or an earlier release has declared it */
     const struct text *successes;
     size_t nsuccesses;
     bool loaded; /* the following members are set */
@@ -45,6 +49,9 @@ void late_step_free(struct late_step *step);
 enum status late_step_load(struct late_step *step,
                            struct diag *diag) MUST_CHECK;
 
+#define LATE_RAISES_NONE   INT64_MAX
+#define LATE_RAISES_FUTURE INT64_C(-1)
+
 /** The caller sets all members. */
 struct late_search {
     const struct declaration *source; /* see declaration_source */
@@ -53,6 +60,9 @@ struct late_search {
     /* Gets a sentence about each late success, with the remedy. */
     void (*report)(void *arg, const char *sentence);
     void *arg;
+    /* A success after this position raises a problem. The search replaces
+     * LATE_RAISES_FUTURE by the end of the source. */
+    int64_t raises_after;
 };
 
 /** Finds nothing in a source that cannot be searched. */

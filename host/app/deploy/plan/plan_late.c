@@ -48,7 +48,8 @@ static void warn_of_unanswered(const struct subject *s)
         plan_add(s->plan, CHANGE_UNHANDLED, d->name,
                  "%s:%d: saga '%s' loses the step '" TEXT_FORMAT
                  "', which has %zu unanswered command%s, for example in saga "
-                 "'" TEXT_FORMAT "'; a late success would only be logged, so "
+                 "'" TEXT_FORMAT
+                 "'; nothing would compensate a late success, so "
                  "keep the step until sagas.keep has expired",
                  d->file, d->line, d->name, TEXT_ARGS(first->step), count,
                  count == 1 ? "" : "s", TEXT_ARGS(first->saga_id));
@@ -71,7 +72,7 @@ static enum status inspect(struct subject *s, struct diag *diag)
         status = late_step_search(
             &s->step,
             &(struct late_search){declaration_source(d, i), 0, EVENT_SEARCH_ALL,
-                                  add_success, s},
+                                  add_success, s, LATE_RAISES_NONE},
             diag);
     db_rollback(s->plan->app->db);
     if (status == STATUS_OK && warns)

@@ -14,7 +14,8 @@
 #define ASSOCIATIONS_SHOWN 1000
 
 const char *const op_sagas_states[] = {"active",  "completed",  "stuck",
-                                       "overdue", "unanswered", NULL};
+                                       "overdue", "unanswered", "unresolved",
+                                       NULL};
 const char *const op_sagas_outcomes[] = {"completed", "compensated",
                                          "cancelled", NULL};
 
@@ -31,6 +32,23 @@ struct shown {
     struct saga_association_list associations;
     struct saga_steps steps; /* empty unless orchestrated */
 };
+
+static void problem_members(struct result *r, const void *value)
+{
+    const struct saga_problem *problem = value;
+
+    result_text(r, "problem", problem->word);
+    result_text(r, "step", problem->step);
+    result_id(r, "command_id", &problem->message_id);
+    result_string(r, "cause", saga_problem_cause(problem));
+    result_string(r, "remedy", saga_problem_remedy(problem));
+    result_time(r, "raised_at|null", problem->raised_at);
+    result_time(r, "resolved_at|null", problem->resolved_at);
+    result_text(r, "note|null", problem->note);
+}
+
+static const struct result_type problem_type = RESULT(
+    "SagaProblem", struct saga_problem, problem_members);
 
 static void saga_members(struct result *r, const void *value)
 {
@@ -51,6 +69,9 @@ static void saga_members(struct result *r, const void *value)
     result_text(r, "outcome|null", item->outcome);
     result_text(r, "step|null", item->step);
     result_text(r, "step_state|null", item->step_state);
+    if (result_if(r, item->problems.count > 0))
+        result_list(r, "problems?", &problem_type, item->problems.items,
+                    item->problems.count);
 }
 
 static void association_members(struct result *r, const void *value)
@@ -169,8 +190,10 @@ enum status op_sagas_filter(struct op_call *call, struct saga_filter *filter,
         .completed = asks_for(call, "completed"),
         .stuck = asks_for(call, "stuck") || asks_for(call, "unanswered"),
         .overdue = asks_for(call, "overdue") || asks_for(call, "unanswered"),
+        .unresolved = asks_for(call, "unresolved"),
         .outcome = op_text(call, "outcome"),
         .search = op_search_of(call),
+        .names = call->env.names,
     };
     return filter_by_association(call, filter, diag);
 }
@@ -252,11 +275,11 @@ static enum status run_show(struct op_call *call, struct diag *diag)
         status = saga_step_operate_read(env, &subject, &call->arena,
                                         &shown->steps, diag);
     if (status == STATUS_OK)
-        status = saga_list_read(
-            env->db,
-            &(struct saga_filter){.type = filter.type,
-                                  .saga_id = filter.saga_id},
-            1, &call->arena, &list, diag);
+        status = saga_list_read(env->db,
+                                &(struct saga_filter){.type = filter.type,
+                                                      .saga_id = filter.saga_id,
+                                                      .names = env->names},
+                                1, &call->arena, &list, diag);
     if (status == STATUS_OK &&
         optional_tables_can_read(call->context.app, TABLE_SAGA_ASSOCIATIONS))
         status = saga_association_store_list(env->db, &saga.id,

@@ -1,6 +1,7 @@
 #include "app/ops/operate/saga_sweep.h"
 
 #include "engine/operate/operation.h"
+#include "engine/rows/registry.h"
 
 #define PAGE_ROWS       1000
 #define REFUSALS_LISTED 1000
@@ -10,6 +11,7 @@ struct sweep {
     const struct saga_sweep_action *action;
     struct saga_filter filter;
     int64_t changed, skipped, refused;
+    const char *warning;
 };
 
 struct refusal {
@@ -37,6 +39,8 @@ static void sweep_members(struct result *r, const void *value)
     result_integer(r, "skipped", sweep->skipped);
     result_integer(r, "refused", sweep->refused);
     op_items(r, "refusals", &refusal_type);
+    if (result_if(r, sweep->warning != NULL))
+        result_string(r, "warning?", sweep->warning);
     op_dry_run_members(r);
 }
 
@@ -134,6 +138,45 @@ static enum status visit_page(struct sweep *sweep, bool *more,
     return status;
 }
 
+enum status saga_sweep_check_type(struct op_call *call, struct diag *diag)
+{
+    const char *type = op_text(call, "type");
+    const struct declaration *d = type != NULL &&
+                                          call->context.app->script != NULL
+                                      ? op_declaration(call, type)
+                                      : NULL;
+    struct consumer_row row;
+    struct saga_list list;
+    enum status status;
+
+    if (type == NULL || (d != NULL && d->kind == DECLARATION_SAGA))
+        return STATUS_OK;
+    status = registry_read(call->env.db,
+                           &(struct consumer_name){CONSUMER_TYPE_SAGA, type},
+                           &row, diag);
+    if (status != STATUS_OK || row.exists)
+        return status;
+    status = saga_list_read(
+        call->env.db, &(struct saga_filter){.type = type, .uncounted = true}, 1,
+        &call->arena, &list, diag);
+    if (status != STATUS_OK || list.count > 0)
+        return status;
+    return diag_set(
+        diag, STATUS_FAILED,
+        "there is no saga type '%.200s'; moontide status lists them", type);
+}
+
+/* Released programs have accepted a misspelt type, so it is only a warning. */
+static enum status warn_of_type(struct sweep *sweep, struct diag *diag)
+{
+    const enum status status = saga_sweep_check_type(sweep->call, diag);
+
+    if (status != STATUS_FAILED)
+        return status;
+    sweep->warning = arena_string(&sweep->call->arena, text_of(diag->message));
+    return STATUS_OK;
+}
+
 enum status saga_sweep(struct op_call *call,
                        const struct saga_sweep_action *action,
                        struct diag *diag)
@@ -149,6 +192,9 @@ enum status saga_sweep(struct op_call *call,
         status = op_select(call, op_sagas_subject.row, diag);
     while (status == STATUS_OK && more)
         status = visit_page(sweep, &more, diag);
+    if (status == STATUS_OK &&
+        sweep->changed + sweep->skipped + sweep->refused == 0)
+        status = warn_of_type(sweep, diag);
     call->refused = sweep->refused > 0;
     if (status == STATUS_OK || call->env.selection.dry_run)
         return status;

@@ -19,6 +19,10 @@ struct saga_sweep_action {
                        struct arena *arena, bool *changed, struct diag *diag);
 };
 
+/** FAILED if the call names a type that is neither declared nor stored. */
+enum status saga_sweep_check_type(struct op_call *call,
+                                  struct diag *diag) MUST_CHECK;
+
 /** Sets call->data, for saga_sweep_result. */
 enum status saga_sweep(struct op_call *call,
                        const struct saga_sweep_action *action,
