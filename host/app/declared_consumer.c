@@ -92,6 +92,8 @@ struct effects_options declared_consumer_effects(struct application *app)
         .payload_limit = app->settings->limit_payload,
         .notify = app->settings->notify,
         .unconfined = is_unconfined(app->settings),
+        .calls_services = app->settings->http_allow != NULL &&
+                          app->settings->http_allow[0] != NULL,
         .aggregates = declared_consumer_aggregates(app),
         .outgoing = outbox_outgoing(&app->outbox),
         .typed = typed_events_env(app, app->script, NULL),

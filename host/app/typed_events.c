@@ -139,13 +139,19 @@ enum status typed_events_record(struct application *app,
     return status;
 }
 
+bool typed_events_are_prepared(const struct application *app,
+                               const struct script *script)
+{
+    return strcmp(app->typed_version, script_version(script)) == 0;
+}
+
 enum status typed_events_prepare(struct application *app,
                                  const struct script *script, struct diag *diag)
 {
     const struct event_types *types = script_event_types(script);
     enum status status;
 
-    if (strcmp(app->typed_version, script_version(script)) == 0)
+    if (typed_events_are_prepared(app, script))
         return STATUS_OK;
     status = typed_events_create(app, script, diag);
     for (size_t i = 0; status == STATUS_OK && i < types->nlisteners; i++)

@@ -44,6 +44,9 @@ enum status typed_events_prepare(struct application *app,
                                  const struct script *script,
                                  struct diag *diag) MUST_CHECK;
 
+bool typed_events_are_prepared(const struct application *app,
+                               const struct script *script);
+
 /** The steps of typed_events_prepare before and after the listeners' `tables`
  * files. The first only creates tables. */
 enum status typed_events_create(struct application *app,

@@ -23,6 +23,7 @@ struct append_event; /* store/topic/events/append.h */
 struct effects;      /* model/effect/effects.h */
 struct saga_steps;   /* model/saga/saga_steps.h */
 struct handler_sql;  /* model/sql/handler_sql.h */
+struct unit;         /* engine/core/applier.h */
 
 /** The context of one handler call. Valid only during the call. */
 struct handler_call {
@@ -45,6 +46,9 @@ struct handler_call {
     bool *needs_stored;
     /** Decisions: apply_event skips the events that do not match. */
     const struct tag_query *query;
+    /** If not NULL, a crash in the call is charged to this unit, because the
+     * call's own message is in no topic. */
+    const struct unit *charged;
 };
 
 /** A command as an aggregate's code sees it. */
@@ -68,6 +72,10 @@ struct handler_decision {
      */
     struct append_event *events;
     size_t count;
+    /* The typed events, which are checked and have their keys. */
+    struct append_event *typed;
+    size_t ntyped;
+    bool synchronous;       /* one of them has a synchronous listener */
     struct tag_query query; /* the result of handler_ops.query */
 };
 

@@ -134,6 +134,7 @@ local function decided(outcome)
   if outcome.outcome == "rejected" then return ("it was rejected: %s"):format(outcome.reason) end
   local types = {}
   for i, event in ipairs(outcome.events) do types[i] = event.type end
+  for _, event in ipairs(outcome.typed or {}) do types[#types + 1] = event.type end
   return #types == 0 and "it was accepted without an event" or "it emitted " .. table.concat(types, ", ")
 end
 
@@ -215,10 +216,12 @@ function assertions.emitted(state, arguments)
   end
   state.failure_message = ("%s; expected %s%s"):format(decided(outcome), event_type,
     payload ~= nil and " " .. compare.show(payload) or "")
-  for _, event in ipairs(outcome.outcome == "accepted" and outcome.events or {}) do
-    local wrong = event.type == event_type and differs(event.payload, payload, "payload")
-    if wrong == "" then return true end
-    state.failure_message = state.failure_message .. (wrong or "")
+  for _, events in ipairs(outcome.outcome == "accepted" and { outcome.events or {}, outcome.typed } or {}) do
+    for _, event in ipairs(events) do
+      local wrong = event.type == event_type and differs(event.payload, payload, "payload")
+      if wrong == "" then return true end
+      state.failure_message = state.failure_message .. (wrong or "")
+    end
   end
   return false
 end

@@ -3,6 +3,7 @@
 --   testing.given(account, { moontide.event("account.Opened") })
 --     :when("withdraw", { amount = 5 }):rejects("insufficient funds", { missing = 5 })
 local compare = require "moontide.testing_compare"
+local event_types = require("moontide.declare_strict").event_types
 local flat_tables = require "moontide.flat_tables"
 local strict = require "moontide.testing_strict"
 local warn_of_words = require("moontide.testing_support").warn_of_words
@@ -41,6 +42,9 @@ local function describe(self)
   for i, event in ipairs(self.events) do
     list[i] = event.type .. " " .. show(event.payload)
   end
+  for _, event in ipairs(self.typed) do
+    list[#list + 1] = "the typed event " .. event.type .. " " .. show(event.payload)
+  end
   return #list == 0 and "accepts without an event" or "emits " .. table.concat(list, ", ")
 end
 
@@ -71,7 +75,9 @@ end
 function Outcome:emits(...)
   local expected = { ... }
   if self.outcome ~= "accepted" then fail(self, "expected it to accept") end
-  if #expected ~= #self.events then fail(self, "expected %d events", #expected) end
+  if #expected ~= #self.events then
+    fail(self, "expected %d events%s", #expected, self.typed[1] and "; check typed events with emits_typed" or "")
+  end
   for i, event in ipairs(expected) do
     if type(event) ~= "table" or type(event.type) ~= "string" then
       error("emits takes events created by moontide.event(type, payload)", 2)
@@ -84,9 +90,41 @@ function Outcome:emits(...)
   return self
 end
 
+--- An option of a typed event in the form that an outcome has: a delay in seconds, and a time in UTC.
+---@param kit table
+---@param name string
+---@param value any
+---@return any
+local function option_of(kit, name, value)
+  if type(value) ~= "string" then return plain(value) end
+  if name == "after" and kit.core.duration(value) then return kit.core.duration(value) / 1e6 end
+  return (name == "at" or name == "occurred_at") and kit.core.canonical(value, "timestamp") or value
+end
+
+--- Like `emits`, for the typed events.
+---@param ... table
+---@return table
+function Outcome:emits_typed(...)
+  local expected = { ... }
+  if self.outcome ~= "accepted" then fail(self, "expected it to accept") end
+  if #expected ~= #self.typed then fail(self, "expected %d typed events", #expected) end
+  for i, event in ipairs(expected) do
+    if type(event) ~= "table" or type(event.type) ~= "string" then
+      error("emits_typed takes events created by moontide.event(type, payload)", 2)
+    end
+    for key, value in pairs(event) do
+      local wrong = difference(self.typed[i][key], option_of(self.kit, key, value), key)
+      if wrong then fail(self, "expected typed event %d with %s", i, wrong) end
+    end
+  end
+  return self
+end
+
 --- emits_nothing(): the command is accepted without an event.
 function Outcome:emits_nothing()
-  if self.outcome ~= "accepted" or #self.events > 0 then fail(self, "expected it to accept without an event") end
+  if self.outcome ~= "accepted" or #self.events + #self.typed > 0 then
+    fail(self, "expected it to accept without an event")
+  end
   return self
 end
 
@@ -127,6 +165,25 @@ function Outcome:when(command, args, options)
     events = events, now = self.now }, Given), command, args, options)
 end
 
+--- Another spec may have declared a typed event with the name of an event that this aggregate applies or sends.
+---@param d table
+---@param id string
+---@param event table
+---@return boolean
+local function is_typed(d, id, event)
+  return (event_types[event.type] or {}).typed and not d.handlers[event.type] and is_own(d, id, event)
+end
+
+---@param kit table
+---@param id string
+---@param event table
+---@return table
+local function typed_of(kit, id, event)
+  local typed = { key = id, metadata = {}, after = 0, replace = false, priority = 0 }
+  for name, value in pairs(event) do typed[name] = option_of(kit, name, value) end
+  return typed
+end
+
 -- What the host would make of it, for a declaration that a spec has made.
 local function decide_here(kit, d, asked)
   local state = d.initial and d.initial(asked.id) or {}
@@ -150,17 +207,24 @@ local function decide_here(kit, d, asked)
     error(("command '%s' changes the state; only apply may do that"):format(asked.command), 0)
   end
   if type(result) == "table" and getmetatable(result) == "moontide.reject" then
-    return { outcome = "rejected", reason = result[1], details = plain(result[2]), events = {}, state = state }
+    return { outcome = "rejected", reason = result[1], details = plain(result[2]), events = {}, typed = {},
+      state = state }
   end
   if type(result) == "table" and result.type then result = { result } end
-  local events, flat = {}, {}
-  for i, event in ipairs(result or {}) do
-    events[i] = { type = event.type, payload = plain(event.payload), metadata = plain(event.metadata) or {},
-      aggregate_type = event.aggregate_type, aggregate_id = event.aggregate_id }
-    if is_own(d, asked.id, event) then flat[#flat + 1] = kit.flatten(at_time(event, asked.now), d.name, asked.id) end
+  local events, typed, flat = {}, {}, {}
+  for _, event in ipairs(result or {}) do
+    if is_typed(d, asked.id, event) then
+      typed[#typed + 1] = typed_of(kit, asked.id, event)
+    elseif getmetatable(event) == "moontide.job" then
+      error(('"%s" has options of jobs, so it must be declared with store = "typed"'):format(event.type), 0)
+    else
+      events[#events + 1] = { type = event.type, payload = plain(event.payload), metadata = plain(event.metadata) or {},
+        aggregate_type = event.aggregate_type, aggregate_id = event.aggregate_id }
+      if is_own(d, asked.id, event) then flat[#flat + 1] = kit.flatten(at_time(event, asked.now), d.name, asked.id) end
+    end
   end
   apply(flat, #asked.events)
-  return { outcome = "accepted", events = events, state = copy_state(kit, state) }
+  return { outcome = "accepted", events = events, typed = typed, state = copy_state(kit, state) }
 end
 
 local function decide(kit, d, asked)

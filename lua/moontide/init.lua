@@ -90,7 +90,11 @@ function moontide.by_first(field)
   end)
 end
 
-local EVENT_OPTIONS = { "id", "key", "metadata", "revision", "occurred_at", "aggregate_type", "aggregate_id" }
+local EVENT_OPTIONS = { "id", "key", "metadata", "revision", "occurred_at", "aggregate_type", "aggregate_id",
+  "after", "at", "unique", "replace", "priority" }
+local JOB_OPTIONS = { after = true, at = true, unique = true, replace = true, priority = true }
+-- Marks an event with such an option. Only a command can use it, and other places must not ignore the option.
+local JOB = { __metatable = "moontide.job" }
 
 --- event(type, payload, options): an event to append or to test a handler with.
 function moontide.event(event_type, payload, options)
@@ -112,6 +116,7 @@ function moontide.event(event_type, payload, options)
         near and ('; did you mean "%s"?'):format(near) or ""), 2)
     end
     event[key] = value
+    if JOB_OPTIONS[key] and not getmetatable(event) then setmetatable(event, JOB) end
   end
   return event
 end

@@ -63,6 +63,8 @@ end
 local function flatten(event, aggregate_type, aggregate_id)
   if type(event) ~= "table" or type(event.type) ~= "string" then
     error("create events with moontide.event(type, payload)", 3)
+  elseif getmetatable(event) == "moontide.job" then
+    error("the options of jobs apply only to the typed events of a command; to emit one in a spec, use host:emit", 3)
   end
   local flat = {}
   for key, value in pairs(event) do

@@ -5,6 +5,8 @@ local testing = require "moontide.testing"
 
 local function money(amount) return moontide.event("purse.Filled", { amount = amount }) end
 
+moontide.event_type "purse.Counted" { store = "typed", fields = { sum = moontide.types.integer() } }
+
 -- Declared in the spec, so its functions run in this Lua state.
 local here = moontide.aggregate "spec.purse" {
   initial = function() return { sum = 0 } end,
@@ -14,6 +16,7 @@ local here = moontide.aggregate "spec.purse" {
       if args.amount > purse.sum then return moontide.reject("too much", { missing = args.amount - purse.sum }) end
       return {}
     end,
+    count = function(purse, args) return moontide.event("purse.Counted", { sum = purse.sum }, args) end,
     spoil = function(purse) purse.sum = 7 end,
     forget = function() return moontide.event("purse.Lost") end,
     give = function() return moontide.event("purse.Filled", { amount = 1 }, { aggregate_id = "other" }) end,
@@ -28,6 +31,8 @@ local TEXT = [[
 local moontide = require "moontide"
 return { moontide.event_type "purse.Filled" { revision = 1, fields = { amount = moontide.types.integer() },
   upcast = { [0] = { rename = { cents = "amount" } } } },
+  moontide.event_type "purse.Counted" { store = "typed", fields = { sum = moontide.types.integer() } },
+  moontide.listener "audit" { delivery = "deferred", on = { ["purse.Counted"] = function() end } },
   moontide.aggregate "spec.purse" {
     initial = function() return { sum = 0 } end,
     commands = {
@@ -38,6 +43,7 @@ return { moontide.event_type "purse.Filled" { revision = 1, fields = { amount = 
         if args.amount > purse.sum then return moontide.reject("too much", { missing = args.amount - purse.sum }) end
         return {}
       end,
+      count = function(purse, args) return moontide.event("purse.Counted", { sum = purse.sum }, args) end,
       spoil = function(purse) purse.sum = 7 end,
       forget = function() return moontide.event("purse.Lost") end,
       give = function() return moontide.event("purse.Filled", { amount = 1 }, { aggregate_id = "other" }) end,
@@ -71,6 +77,18 @@ for _, where in ipairs { "in a file", "in a spec" } do
     end)
 
     after_each(function() app:close() end)
+
+    it("keeps typed events apart from the events and the state", function()
+      local function counted(options) return moontide.event("purse.Counted", { sum = 3 }, options) end
+      local outcome = given(purse, { money(3) }):when("count", { after = 600, unique = "u" })
+      outcome:emits():emits_typed(counted { after = "10m", unique = "u", key = "A-1", priority = 0 }):leaves { sum = 3 }
+      outcome:when("count", { at = "2030-01-01T01:00:00+01:00" }):emits_typed(counted { at = "2030-01-01T00:00:00Z" })
+      assert.emitted(outcome, "purse.Counted", { sum = 3 })
+      assert.matches("after = 60, not 600", problem(outcome.emits_typed, outcome, counted { after = "1m" }))
+      assert.matches("expected 0 typed events", problem(outcome.emits_typed, outcome))
+      assert.matches("with emits_typed", problem(outcome.emits, outcome, counted()))
+      assert.matches("emits the typed event purse.Counted", problem(outcome.emits_nothing, outcome))
+    end)
 
     it("passes when the expectation holds", function()
       given(purse, { money(3), money(4) }):when("drain", { amount = 9 }):rejects("too much", { missing = 2 })

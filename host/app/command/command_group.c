@@ -1,8 +1,11 @@
 #include "app/command/command_group.h"
 
+#include "app/command/emit.h"
 #include "app/command/repeat.h"
+#include "app/note_store.h"
 #include "app/rollout.h"
 #include "app/tries.h"
+#include "app/typed_events.h"
 #include "base/backoff.h"
 #include "base/map.h"
 #include "driver/db/db_queue_query.h"
@@ -16,6 +19,7 @@ struct member {
     struct uuid stream; /* the command's aggregate id, if that is a UUID */
     bool done;
     bool repeated; /* in the current round */
+    bool leaves;   /* it runs alone after the round, for its typed events */
 };
 
 struct group {
@@ -26,6 +30,7 @@ struct group {
     struct member **round;
     struct aggregate_command **commands;
     struct dispatch **dispatches;
+    const struct aggregate_outcome **outcomes; /* of `dispatches` */
     struct dispatch_buffer buffer;
     struct map streams; /* of the round; see enum stream */
     struct failure failure;
@@ -59,9 +64,11 @@ static enum status decide(struct member *member, struct dispatch **dispatch,
 }
 
 /* Only a command that runs `alone` must know why its append is refused. */
-static enum status commit(struct application *app, struct dispatch **dispatches,
-                          size_t count, bool alone, struct diag *diag)
+static enum status commit(struct group *group, size_t count, bool alone,
+                          struct diag *diag)
 {
+    struct application *app = group->app;
+    struct dispatch **dispatches = group->dispatches;
     enum status status = db_in_transaction(app->db) ? STATUS_OK
                                                     : db_begin(app->db, diag);
 
@@ -70,16 +77,18 @@ static enum status commit(struct application *app, struct dispatch **dispatches,
                        : aggregate_write_queue(dispatches, count, true, NULL,
                                                diag);
     if (status == STATUS_OK)
+        status = emit_returned(app, group->outcomes, count, &group->failure,
+                               diag);
+    if (status == STATUS_OK)
         status = command_expire(app, count, diag);
     if (status == STATUS_OK && app->settings->notify)
         status = notify_send(app->db, diag);
     return db_end(app->db, status, diag);
 }
 
-static enum status try_alone(void *arg, struct diag *diag)
+static enum status decide_alone(void *arg, struct diag *diag)
 {
     struct member *member = arg;
-    struct dispatch *dispatch;
     enum status status;
 
     aggregates_reset(member->group->aggregates);
@@ -88,10 +97,20 @@ static enum status try_alone(void *arg, struct diag *diag)
         status = aggregates_begin(member->group->aggregates,
                                   member->group->app->db, member->command,
                                   diag);
-    if (status == STATUS_OK)
-        status = decide(member, &dispatch, diag);
+    member->group->outcomes[0] = &member->outcome;
+    return status == STATUS_OK ? decide(member, member->group->dispatches, diag)
+                               : status;
+}
+
+static enum status try_alone(void *arg, struct diag *diag)
+{
+    struct member *member = arg;
+    const enum status status = command_try(member->group->app, member->command,
+                                           &member->outcome, decide_alone,
+                                           member, diag);
+
     if (status == STATUS_OK && !member->outcome.repeated)
-        return commit(member->group->app, &dispatch, 1, true, diag);
+        return commit(member->group, 1, true, diag);
     db_rollback(member->group->app->db);
     return status == STATUS_OK ? repeat_confirm(member->group->app, diag)
                                : status;
@@ -107,11 +126,13 @@ static void run_alone(struct member *member)
      * so its id is not fresh and its preloaded state may be stale. */
     member->command->fresh_id = false;
     member->command->selection = NULL;
-    member->command->retried = true;
+    member->command->retried = !member->leaves;
     if (status == STATUS_OK)
         status = tries_run(group->app->db, try_alone, member, &diag);
     if (backoff_helps(status) && status != STATUS_BUSY)
         group->outage = diag;
+    if (status == STATUS_OK && member->outcome.synchronous)
+        note_store_save(group->app);
     finish(member, status, &diag);
     /* Later commands of a locked aggregate would wait for the same lock. */
     for (size_t i = 0; status == STATUS_BUSY && i < group->count; i++) {
@@ -213,6 +234,13 @@ static enum status decide_in_round(struct member *member,
         status = decide(member, dispatch, diag);
     if (status == STATUS_OK && !member->outcome.repeated)
         map_set(&group->streams, key, STREAM_ENDED);
+    /* Another command's failure must not repeat a synchronous listener. */
+    member->leaves = status == STATUS_OK &&
+                     (member->outcome.synchronous ||
+                      aggregate_needs_tables(member->command,
+                                             &member->outcome));
+    if (member->leaves)
+        *dispatch = NULL;
     return status;
 }
 
@@ -232,6 +260,9 @@ static enum status begin_round(struct group *group, size_t count,
     const bool has_ids = may_repeat(group, count);
     enum status status = group->outage.status;
 
+    for (size_t i = 0; i < count; i++)
+        group->commands[i]->unprepared = !typed_events_are_prepared(
+            group->app, group->app->script);
     map_clear(&group->streams);
     dispatch_buffer_clear(&group->buffer);
     group->confirms = true;
@@ -297,10 +328,11 @@ static void run_round(struct group *group)
         else
             group->round[count++] = member;
     }
+    for (size_t i = 0; i < count; i++)
+        group->outcomes[i] = &group->round[i]->outcome;
     if (together && count > 0)
         together = rollout_check_end(&group->rollout) &&
-                   commit(group->app, group->dispatches, count, false, &diag) ==
-                       STATUS_OK;
+                   commit(group, count, false, &diag) == STATUS_OK;
     committed = together;
     db_rollback(group->app->db);
     if (repeats)
@@ -312,6 +344,9 @@ static void run_round(struct group *group)
     for (size_t i = 0; i < listed; i++)
         if (!group->round[i]->done)
             run_alone(group->round[i]);
+    for (size_t i = 0; i < group->count; i++)
+        if (group->members[i].leaves && !group->members[i].done)
+            run_alone(&group->members[i]);
     if (group->aggregates != NULL)
         aggregates_reset(group->aggregates);
 }
@@ -328,6 +363,7 @@ void command_group_run(struct application *app,
     group.round = arena_alloc(&arena, count * sizeof(void *));
     group.commands = arena_alloc(&arena, count * sizeof(void *));
     group.dispatches = arena_alloc(&arena, count * sizeof(void *));
+    group.outcomes = arena_alloc(&arena, count * sizeof(void *));
     for (size_t i = 0; i < count; i++) {
         group.members[i] = (struct member){.group = &group,
                                            .command = &commands[i]};

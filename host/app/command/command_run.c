@@ -1,8 +1,11 @@
 #include "app/command/command_run.h"
 
+#include "app/command/emit.h"
 #include "app/command/repeat.h"
 #include "app/declared_consumer.h"
+#include "app/note_store.h"
 #include "app/tries.h"
+#include "app/typed_events.h"
 #include "sql_statements.h"
 
 /* Maximum number of expired results that each command deletes. A command adds
@@ -23,7 +26,28 @@ struct running {
     struct aggregates *aggregates;
     struct aggregate_command command;
     struct aggregate_outcome *outcome;
+    struct failure failure;
 };
+
+enum status command_try(struct application *app,
+                        struct aggregate_command *command,
+                        const struct aggregate_outcome *outcome,
+                        tries_fn *decide, void *arg, struct diag *diag)
+{
+    enum status status;
+
+    command->unprepared = !typed_events_are_prepared(app, app->script);
+    status = decide(arg, diag);
+    if (status == STATUS_OK && aggregate_needs_tables(command, outcome)) {
+        db_rollback(app->db);
+        command->unprepared = false;
+        status = typed_events_prepare(app, app->script, diag);
+        if (status == STATUS_OK)
+            status = decide(arg, diag);
+    }
+    command->retried = true;
+    return status;
+}
 
 enum status command_expire(struct application *app, size_t commands,
                            struct diag *diag)
@@ -43,26 +67,37 @@ enum status command_expire(struct application *app, size_t commands,
     return status;
 }
 
+static enum status dispatch(void *arg, struct diag *diag)
+{
+    struct running *running = arg;
+    struct db *db = running->app->db;
+    const enum status status = db_begin(db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    return aggregate_dispatch(running->aggregates, db, &running->command,
+                              running->outcome, &running->failure, diag);
+}
+
 static enum status run_once(void *arg, struct diag *diag)
 {
     struct running *running = arg;
     struct application *app = running->app;
-    struct failure failure;
-    enum status status = db_begin(app->db, diag);
+    const struct aggregate_outcome *outcome = running->outcome;
+    enum status status = command_try(app, &running->command, outcome, dispatch,
+                                     running, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    status = aggregate_dispatch(running->aggregates, app->db, &running->command,
-                                running->outcome, &failure, diag);
-    running->command.retried = true;
+    if (status == STATUS_OK)
+        status = emit_returned(app, &outcome, 1, &running->failure, diag);
     if (status == STATUS_FAILED)
-        diag_set(diag, STATUS_FAILED, "%s", failure.reason);
-    if (status == STATUS_OK && !running->outcome->repeated)
+        diag_set(diag, STATUS_FAILED, "%s", running->failure.reason);
+    if (status == STATUS_OK && !outcome->repeated)
         status = command_expire(app, 1, diag);
     status = db_end(app->db, status, diag);
-    return status == STATUS_OK && running->outcome->repeated
-               ? repeat_confirm(app, diag)
-               : status;
+    if (status == STATUS_OK && outcome->synchronous)
+        note_store_save(app);
+    return status == STATUS_OK && outcome->repeated ? repeat_confirm(app, diag)
+                                                    : status;
 }
 
 /* The id is assigned before the first try, so that a retry finds the result of
@@ -71,7 +106,10 @@ enum status command_run(struct application *app, struct aggregates *aggregates,
                         const struct aggregate_command *command,
                         struct aggregate_outcome *outcome, struct diag *diag)
 {
-    struct running running = {app, aggregates, *command, outcome};
+    struct running running = {.app = app,
+                              .aggregates = aggregates,
+                              .command = *command,
+                              .outcome = outcome};
 
     if (!running.command.has_command_id)
         running.command.command_id = uuid_v7(&app->ids, clock_now(&app->clock));

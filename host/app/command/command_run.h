@@ -7,6 +7,7 @@
 #define HOST_APP_COMMAND_COMMAND_RUN_H
 
 #include "app/application.h"
+#include "app/tries.h"
 #include "base/result.h"
 #include "model/aggregate/aggregate.h"
 
@@ -24,6 +25,15 @@ enum status command_open(struct application *app,
 enum status command_run(struct application *app, struct aggregates *aggregates,
                         const struct aggregate_command *command,
                         struct aggregate_outcome *outcome,
+                        struct diag *diag) MUST_CHECK;
+
+/** Calls `decide`, which fills *outcome. If the command is the first to return
+ * a typed event, this rolls back, prepares the tables, and calls it again.
+ * Other commands therefore need neither those queries nor their privileges. */
+enum status command_try(struct application *app,
+                        struct aggregate_command *command,
+                        const struct aggregate_outcome *outcome,
+                        tries_fn *decide, void *arg,
                         struct diag *diag) MUST_CHECK;
 
 /** Queues the deletion of expired command results in the caller's transaction.

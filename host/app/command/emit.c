@@ -3,9 +3,13 @@
 #include "app/declared_consumer.h"
 #include "app/typed_events.h"
 #include "driver/db/db_script_limit.h"
+#include "model/effect/command_emit.h"
 #include "model/effect/effects_unit.h"
 #include "model/sql/handler_sql.h"
 #include "model/typed/typed_emit.h"
+
+#include <inttypes.h>
+#include <stdio.h>
 
 static const struct event_type *typed_type(const struct application *app,
                                            const struct append_event *event)
@@ -75,47 +79,122 @@ static const char *where_of(void *sql, int64_t tag)
     return handler_sql_where(sql, tag);
 }
 
-static enum status deliver(struct application *app, const struct split *s,
-                           size_t *bad, struct diag *diag)
+/* The effects of typed events that no handler has emitted. */
+struct delivery {
+    struct application *app;
+    struct effects *effects;
+    struct handler_sql *sql;
+    struct failure *failure;
+};
+
+static struct delivery delivery_begin(struct application *app,
+                                      struct failure *failure)
 {
     const struct effects_options options = declared_consumer_effects(app);
-    const struct handler handler = script_handler(app->script);
-    int64_t limit = app->settings->limit_time_us;
-    struct effects *effects = effects_new(&options);
-    struct handler_sql *sql = handler_sql_new(app->db);
-    struct failure failure = {.permanent = false};
-    enum status status = STATUS_OK;
+    const struct delivery d = {app, effects_new(&options),
+                               handler_sql_new(app->db), failure};
 
-    handler_sql_batch_begin(sql, true);
-    db_script_limit(app->db, limit);
-    for (size_t i = 0; status == STATUS_OK && i < s->ntyped; i++) {
-        const struct unit unit = {.message = &s->typed[i].message};
+    *failure = (struct failure){.permanent = false};
+    handler_sql_batch_begin(d.sql, true);
+    db_script_limit(app->db, app->settings->limit_time_us);
+    return d;
+}
 
-        effects_call_begin(effects, 0, NULL, &unit);
-        handler_sql_call_begin(sql);
-        status = effects_deliver(effects, sql, &s->typed[i], &failure, diag);
-        if (status == STATUS_OK)
-            status = effects_unit_check(effects, &handler, &failure);
-        if (status == STATUS_FAILED)
-            *bad = i;
-    }
+static void call_begin(const struct delivery *d, const struct unit *unit)
+{
+    effects_call_begin(d->effects, 0, NULL, unit);
+    handler_sql_call_begin(d->sql);
+}
+
+static enum status call_end(const struct delivery *d, enum status status)
+{
+    const struct handler handler = script_handler(d->app->script);
+
+    return status == STATUS_OK
+               ? effects_unit_check(d->effects, &handler, d->failure)
+               : status;
+}
+
+/* Writes the effects if `status` is OK, and otherwise rolls back. */
+static enum status delivery_end(const struct delivery *d, enum status status,
+                                struct diag *diag)
+{
+    struct db *db = d->app->db;
+    const struct handler handler = script_handler(d->app->script);
+
     if (status == STATUS_OK)
-        status = handler_sql_send(sql, diag);
+        status = handler_sql_send(d->sql, diag);
     if (status == STATUS_OK)
-        status = effects_unit_flush(app->db, limit, where_of, sql, &failure,
-                                    diag);
+        status = effects_unit_flush(db, d->app->settings->limit_time_us,
+                                    where_of, d->sql, d->failure, diag);
     if (status == STATUS_OK)
-        status = effects_send(effects, app->db, &failure, diag);
+        status = effects_send(d->effects, db, d->failure, diag);
     if (status == STATUS_OK)
-        status = db_flush(app->db, NULL, diag);
-    db_script_limit(app->db, 0);
+        status = db_flush(db, NULL, diag);
+    db_script_limit(db, 0);
     /* Roll back now, because queued statements point into memory freed
      * below. */
     if (status != STATUS_OK)
-        db_rollback(app->db);
+        db_rollback(db);
     handler.ops->batch_end(handler.code);
-    handler_sql_free(sql);
-    effects_free(effects);
+    handler_sql_free(d->sql);
+    effects_free(d->effects);
+    return status;
+}
+
+/* The version is part of the cause, because a client may use a command id again
+ * after its result has expired. */
+static enum status deliver_returned(const struct delivery *d,
+                                    const struct aggregate_outcome *outcome,
+                                    struct diag *diag)
+{
+    char version[24];
+    struct message cause = {.type = TEXT_LITERAL("command")};
+    const struct unit unit = {.message = &cause};
+
+    snprintf(version, sizeof(version), "%" PRId64, outcome->version);
+    cause.id = uuid_v5(&outcome->command_id, text_of(version));
+    call_begin(d, &unit);
+    return call_end(d, command_emit(d->effects, d->sql, &outcome->command_id,
+                                    outcome, d->failure, diag));
+}
+
+enum status emit_returned(struct application *app,
+                          const struct aggregate_outcome *const *outcomes,
+                          size_t count, struct failure *failure,
+                          struct diag *diag)
+{
+    struct delivery d;
+    enum status status = STATUS_OK;
+    size_t i = 0;
+
+    while (i < count && outcomes[i]->ntyped == 0)
+        i++;
+    if (i == count)
+        return STATUS_OK;
+    d = delivery_begin(app, failure);
+    for (; status == STATUS_OK && i < count; i++)
+        status = deliver_returned(&d, outcomes[i], diag);
+    return delivery_end(&d, status, diag);
+}
+
+static enum status deliver(struct application *app, const struct split *s,
+                           size_t *bad, struct diag *diag)
+{
+    struct failure failure;
+    const struct delivery d = delivery_begin(app, &failure);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < s->ntyped; i++) {
+        const struct unit unit = {.message = &s->typed[i].message};
+
+        call_begin(&d, &unit);
+        status = call_end(&d, effects_deliver(d.effects, d.sql, &s->typed[i],
+                                              &failure, diag));
+        if (status == STATUS_FAILED)
+            *bad = i;
+    }
+    status = delivery_end(&d, status, diag);
     if (status != STATUS_FAILED)
         return status;
     diag_set(diag, STATUS_REFUSED, "a synchronous listener failed: %s",

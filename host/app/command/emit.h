@@ -6,6 +6,7 @@
 #define HOST_APP_COMMAND_EMIT_H
 
 #include "app/application.h"
+#include "model/aggregate/aggregate.h"
 
 /** Prepares events for emit_write. Call it before the transaction. Statuses and
  * *bad are those of script_check_events. */
@@ -20,6 +21,14 @@ enum status emit_write(struct application *app,
                        const struct append_event *events, size_t count,
                        struct append_result *results, size_t *bad,
                        struct diag *diag) MUST_CHECK;
+
+/** Emits the typed events of commands that this transaction has written. FAILED
+ * with *failure: a synchronous listener failed, or an event was refused. Any
+ * failure rolls the transaction back. */
+enum status emit_returned(struct application *app,
+                          const struct aggregate_outcome *const *outcomes,
+                          size_t count, struct failure *failure,
+                          struct diag *diag) MUST_CHECK;
 
 /** Returns false if writing the events again would run a listener twice,
  * because the events' ids are not stored. */

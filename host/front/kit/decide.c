@@ -156,6 +156,27 @@ static void event_members(struct result *r, const void *value)
     result_text(r, "aggregate_id?", event->aggregate_id);
 }
 
+static void typed_members(struct result *r, const void *value)
+{
+    const struct append_event *event = value;
+    const struct append_job *job = &event->job;
+
+    result_text(r, "type", event->type);
+    result_json(r, "payload", event->payload);
+    result_json(r, "metadata", event->metadata);
+    result_text(r, "key?", event->key);
+    if (event->has_id)
+        result_id(r, "id", &event->id);
+    if (event->has_occurred_at)
+        result_time(r, "occurred_at", event->occurred_at);
+    result_number(r, "after", (double)job->after_us / CLOCK_SECOND);
+    if (job->has_at)
+        result_time(r, "at", job->at);
+    result_text(r, "unique?", job->unique);
+    result_bool(r, "replace", job->replace);
+    result_integer(r, "priority", job->priority);
+}
+
 static enum status write_decision(struct deciding *d,
                                   const struct handler_decision *decision,
                                   struct buffer *out)
@@ -168,6 +189,8 @@ static enum status write_decision(struct deciding *d,
     result_json(&r, "details?", decision->details);
     result_list(&r, "events", RESULT_OF(struct append_event, event_members),
                 decision->events, decision->count);
+    result_list(&r, "typed", RESULT_OF(struct append_event, typed_members),
+                decision->typed, decision->ntyped);
     buffer_append_char(out, ',');
     if (encode(d, out) != STATUS_OK)
         return STATUS_FAILED;

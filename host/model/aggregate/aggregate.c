@@ -232,6 +232,20 @@ bool aggregate_owns(const struct dispatch *d, const struct append_event *event)
            text_equal(event->aggregate_type, text_of(d->declaration->name));
 }
 
+bool aggregate_has_own_event(const struct dispatch *d)
+{
+    for (size_t i = 0; i < d->decision.count; i++)
+        if (d->decision.events[i].expect != APPEND_ANY)
+            return true;
+    return false;
+}
+
+bool aggregate_needs_tables(const struct aggregate_command *command,
+                            const struct aggregate_outcome *outcome)
+{
+    return command->unprepared && outcome->ntyped > 0;
+}
+
 static enum status try_tagged(struct dispatch *d, struct append_event *event,
                               struct message *message)
 {
@@ -389,6 +403,9 @@ static enum status run(struct dispatch *d, struct diag *diag)
     d->outcome->rejected = decision->rejected;
     d->outcome->reason = decision->reason;
     d->outcome->details = decision->details;
+    d->outcome->typed = decision->typed;
+    d->outcome->ntyped = decision->ntyped;
+    d->outcome->synchronous = decision->synchronous;
     return place_events(d, decision);
 }
 
@@ -443,6 +460,15 @@ void aggregates_reset(struct aggregates *aggregates)
     aggregates->now_us = 0;
     aggregates->new_tags = NULL;
     aggregates->nnew_tags = 0;
+}
+
+struct arena aggregates_detach(struct aggregates *aggregates)
+{
+    const struct arena arena = aggregates->arena;
+
+    aggregates->arena = ARENA_EMPTY;
+    aggregates_reset(aggregates);
+    return arena;
 }
 
 enum status aggregate_decide(struct aggregates *aggregates, struct db *db,

@@ -86,6 +86,10 @@ struct aggregate_command {
     struct tag_selection *selection; /* NULL if not preloaded */
     bool retried;                    /* a decision then excludes all others */
     bool from_http;                  /* internal commands are refused */
+    /* The tables of typed events may be missing. If the command returns such an
+     * event, it is neither buffered nor written by aggregate_dispatch. */
+    bool unprepared;
+    const struct unit *charged; /* see struct handler_call */
     bool has_expected;
     int64_t expected; /* expected last sequence number; -1: no events */
 };
@@ -125,10 +129,19 @@ struct aggregate_outcome {
     struct text details; /* if rejected: JSON; .data is NULL if absent */
     const struct aggregate_event *events;
     size_t nevents;
+    /* The caller emits these after the write; see model/effect/command_emit.h.
+     * A repeated command has none. */
+    const struct append_event *typed;
+    size_t ntyped;
+    bool synchronous; /* one of them has a synchronous listener */
     int64_t version;  /* last sequence number of the stream; -1: no events */
     int64_t loaded;   /* number of events read; not set if `repeated` */
     int64_t snapshot; /* sequence number of the snapshot used; -1: none */
 };
+
+/** Whether the command is `unprepared`, and has returned a typed event. */
+bool aggregate_needs_tables(const struct aggregate_command *command,
+                            const struct aggregate_outcome *outcome);
 
 /**
  * Runs one command in the caller's transaction.
@@ -199,5 +212,8 @@ enum status aggregate_write_queue(struct dispatch **dispatches, size_t count,
                                   bool positions, bool *lost,
                                   struct diag *diag) MUST_CHECK;
 void aggregates_reset(struct aggregates *aggregates);
+/** Like aggregates_reset, but gives the caller the memory of the outcomes, so
+ * that they outlive further commands. */
+struct arena aggregates_detach(struct aggregates *aggregates);
 
 #endif

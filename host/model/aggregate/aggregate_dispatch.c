@@ -40,7 +40,8 @@ static unsigned char *creations_of(struct aggregates *a,
 static bool creates(const struct dispatch *d)
 {
     return d->decision.count > 0 && d->decision.events->expect == APPEND_NONE &&
-           !d->decision.events->has_id;
+           !d->decision.events->has_id &&
+           !aggregate_needs_tables(d->command, d->outcome);
 }
 
 /* *done is false if nothing was written, and the result is unverified. */
@@ -93,7 +94,8 @@ enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
         *creations = status == STATUS_OK && creates(d)
                          ? (unsigned char)(*creations + 1)
                          : 0;
-    if (status != STATUS_OK || outcome->repeated)
+    if (status != STATUS_OK || outcome->repeated ||
+        aggregate_needs_tables(command, outcome))
         return status;
     return aggregate_write(&d, 1, diag);
 }

@@ -36,6 +36,7 @@ struct handler_call aggregate_call_of(const struct dispatch *d,
         .key = d->command->id,
         .attempt = 1,
         .query = d->selection != NULL ? &d->selection->query : NULL,
+        .charged = d->command->charged,
     };
 }
 

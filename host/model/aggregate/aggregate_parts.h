@@ -88,6 +88,9 @@ struct text aggregate_args(const struct dispatch *d);
 /** Whether the event goes to the command's own stream. */
 bool aggregate_owns(const struct dispatch *d, const struct append_event *event);
 
+/** Whether the append checks the end of the command's own stream. */
+bool aggregate_has_own_event(const struct dispatch *d);
+
 /** Folds one event into the slot. */
 enum status aggregate_apply(struct dispatch *d,
                             const struct message *message) MUST_CHECK;

@@ -147,11 +147,33 @@ static enum status send(struct dispatch *d, struct diag *diag)
                     clash.constraint);
 }
 
+/* Typed events must not follow from an outdated state. An own event checks
+ * that, and so do the locks of a decision. */
+static enum status check_current(struct dispatch *d, struct diag *diag)
+{
+    bool moved = false;
+    enum status status = STATUS_OK;
+
+    if (d->decision.ntyped > 0 && !d->command->by_tags &&
+        !aggregate_has_own_event(d))
+        status = aggregate_moved(d, &moved, diag);
+    if (!moved)
+        return status;
+    return diag_set(diag, STATUS_CONFLICT,
+                    "another writer appended to %s \"" TEXT_FORMAT
+                    "\" at the same time",
+                    d->declaration->name, TEXT_ARGS(d->command->id));
+}
+
 static enum status write_all(struct dispatch **all, size_t count,
                              enum sending sending, struct diag *diag)
 {
-    enum status status = append(all, count, sending, diag);
+    enum status status = STATUS_OK;
 
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        status = check_current(all[i], diag);
+    if (status == STATUS_OK)
+        status = append(all, count, sending, diag);
     if (status == STATUS_OK)
         status = aggregate_tags_decided(all, count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)

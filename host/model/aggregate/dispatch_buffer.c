@@ -381,6 +381,15 @@ static enum status read_rest(struct dispatch_buffer *b, struct aggregates *a,
     return status;
 }
 
+/* Jobs are stored after the buffer is written, but a synchronous listener must
+ * see the append. Without an own event, aggregate_write checks the stream. */
+static bool typed_can_wait(const struct dispatch *d)
+{
+    return d->decision.ntyped == 0 ||
+           (!d->decision.synchronous && !d->command->unprepared &&
+            aggregate_has_own_event(d));
+}
+
 /* Sets whether the append can fail only through another writer. */
 static enum status can_wait(struct dispatch_buffer *b, const struct dispatch *d,
                             bool *can, struct diag *diag)
@@ -388,7 +397,7 @@ static enum status can_wait(struct dispatch_buffer *b, const struct dispatch *d,
     const struct aggregates *a = d->aggregates;
     enum status status = STATUS_OK;
 
-    *can = !d->was_closed;
+    *can = !d->was_closed && typed_can_wait(d);
     for (size_t i = 0; *can && i < d->decision.count; i++) {
         const struct append_event *e = &d->decision.events[i];
         const bool own = e->expect != APPEND_ANY;
@@ -602,14 +611,6 @@ void dispatch_buffer_undo(struct dispatch_buffer *b, size_t count)
 
 /* --- writing -------------------------------------------------------------- */
 
-static bool has_own_event(const struct dispatch *d)
-{
-    for (size_t i = 0; i < d->decision.count; i++)
-        if (d->decision.events[i].expect != APPEND_ANY)
-            return true;
-    return false;
-}
-
 /* A command's own event checks the end of its stream. This checks the other
  * streams, for the aggregate of commands[0]. */
 static enum status verify(const struct buffered_command *commands, size_t count,
@@ -666,7 +667,7 @@ enum status dispatch_buffer_write(struct dispatch_buffer *b, size_t count,
             continue;
         all[kept++] = d;
         *appended |= d->decision.count > 0;
-        commands[i].stream->verified |= has_own_event(d);
+        commands[i].stream->verified |= aggregate_has_own_event(d);
     }
     /* The append may add to these streams, as second streams. */
     for (size_t i = 0; status == STATUS_OK && i < count; i++)

@@ -7,6 +7,7 @@
 #include "engine/rows/delivery_name.h"
 #include "model/cause.h"
 #include "model/effect/chain_watch.h"
+#include "model/effect/command_emit.h"
 #include "model/effect/effect_note.h"
 #include "model/effect/effect_tally.h"
 #include "model/effect/read_ahead.h"
@@ -29,6 +30,7 @@ struct effects {
     size_t call_messages; /* index of the running call's first message */
     int64_t staged_at;    /* timestamp of the last staged messages */
     struct aggregates *aggregates; /* opened by the first command */
+    struct arena outcome; /* of the last command with synchronous listeners */
     struct read_ahead *ahead;
     bool appended; /* a command of this batch has appended events */
     bool ever_any; /* some batch has had an effect */
@@ -60,6 +62,7 @@ void effects_free(struct effects *effects)
         return;
     read_ahead_free(effects->ahead);
     aggregates_close(effects->aggregates);
+    arena_free(&effects->outcome);
     arena_free(&effects->arena);
     mem_free(effects->events);
     mem_free(effects->messages);
@@ -296,6 +299,16 @@ enum status effects_make_typed(struct effects *effects,
     return STATUS_OK;
 }
 
+bool effects_pins(const struct effects *effects,
+                  const struct append_event *event)
+{
+    const struct event_types *types = effects->options.typed.types;
+
+    return effects->options.calls_services && !event->has_id &&
+           typed_has_listener(types, typed_find(types, event->type),
+                              DELIVERY_SYNC);
+}
+
 /* Emits are numbered per type and key, so an event keeps its id even if a retry
  * skips an emit of another type or key. */
 enum status effects_pin_id(struct effects *effects, const struct uuid *emitter,
@@ -325,6 +338,14 @@ enum status effects_pin_id(struct effects *effects, const struct uuid *emitter,
     return STATUS_OK;
 }
 
+/* A saga's local step runs scripts while no handler of the saga is running. */
+static const struct unit *charged_unit(const struct effects *effects)
+{
+    const struct effect_cause *cause = &effects->ids.cause;
+
+    return cause->declaration != NULL ? cause->unit : NULL;
+}
+
 static enum status run_listeners(struct effects *effects,
                                  struct handler_sql *sql,
                                  const struct message *message,
@@ -338,7 +359,8 @@ static enum status run_listeners(struct effects *effects,
                                 .key = message->key,
                                 .attempt = 1,
                                 .sql = sql,
-                                .effects = effects};
+                                .effects = effects,
+                                .charged = charged_unit(effects)};
     enum status status = STATUS_OK;
 
     if (outer.depth == EFFECTS_DEPTH_MAX) {
@@ -524,6 +546,27 @@ static enum status dispatch_now(struct effects *effects,
     return status;
 }
 
+/* A synchronous listener may dispatch commands, which would free the outcome.
+ * No command is buffered at this point. */
+static enum status emit_returned(struct effects *effects,
+                                 struct handler_sql *sql,
+                                 const struct aggregate_command *command,
+                                 const struct aggregate_outcome *outcome,
+                                 struct failure *failure, struct diag *diag)
+{
+    struct arena memory = outcome->synchronous
+                              ? aggregates_detach(effects->aggregates)
+                              : ARENA_EMPTY;
+    const enum status status = command_emit(effects, sql, &command->origin,
+                                            outcome, failure, diag);
+
+    if (outcome->synchronous) {
+        arena_free(&effects->outcome);
+        effects->outcome = memory;
+    }
+    return status;
+}
+
 enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
                              const struct effects_command *request,
                              struct aggregate_outcome *outcome,
@@ -534,6 +577,7 @@ enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
     bool done = false;
     enum status status = STATUS_OK;
 
+    command->charged = charged_unit(effects);
     command->has_origin = true;
     command->origin = effects_next_id(
         effects,
@@ -566,6 +610,8 @@ enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
         watch_chain(effects);
     if (!done)
         status = handler_sql_other_done(sql, status, diag);
+    if (status == STATUS_OK && outcome->ntyped > 0)
+        return emit_returned(effects, sql, command, outcome, failure, diag);
     if (status != STATUS_REFUSED || strcmp(diag->constraint, REFUSAL_TAGS) != 0)
         return status;
     /* The message is not at fault, so it waits without using an attempt. */

@@ -53,6 +53,7 @@ struct effects_options {
     int64_t payload_limit; /* bytes, limits.payload */
     bool notify;           /* see struct append_options */
     bool unconfined;       /* scripts can act outside without ctx:http */
+    bool calls_services;   /* http.allow is set */
     struct aggregates_options aggregates;
     struct outgoing_stage outgoing;
     struct db *db;
@@ -94,6 +95,11 @@ enum status effects_make_typed(struct effects *effects,
                                const struct append_event *from,
                                struct typed_event *event,
                                struct diag *diag) MUST_CHECK;
+
+/** Whether the typed event needs effects_pin_id, because the idempotency keys
+ * of a synchronous listener derive from its id. */
+bool effects_pins(const struct effects *effects,
+                  const struct append_event *event);
 
 /** Gives a new event an id derived from the delivery id `emitter`, so that
  * every attempt uses the same id, unless an event with that id is already
@@ -137,7 +143,7 @@ struct effects_command {
 };
 
 /** As aggregate_dispatch, in the transaction of the running call, and in order
- * with the statements of `sql`. */
+ * with the statements of `sql`. It also emits the command's typed events. */
 enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
                              const struct effects_command *request,
                              struct aggregate_outcome *outcome,

@@ -8,7 +8,7 @@
 #include "store/topic/events/erased_events.h"
 #include "store/topic/notify.h"
 
-static enum status check_job(const struct typed_env *env,
+static enum status check_job(const struct event_types *types,
                              const struct event_type *type,
                              const struct append_job *job, struct diag *diag)
 {
@@ -17,26 +17,22 @@ static enum status check_job(const struct typed_env *env,
 
     if (status != STATUS_OK || option == NULL)
         return status;
-    if (!typed_has_listener(env->types, type, DELIVERY_DEFERRED))
+    if (!typed_has_listener(types, type, DELIVERY_DEFERRED))
         return diag_set(diag, STATUS_INVALID,
                         "%s applies to jobs, and no deferred listener handles "
                         "\"%s\"; add one, or omit the option",
                         option, type->name);
-    if (job->unique.data == NULL && job->priority == 0)
-        return STATUS_OK;
-    return job_detail_require(env, job->priority != 0 ? "priority" : "unique",
-                              diag);
+    return STATUS_OK;
 }
 
-enum status typed_emit_make(const struct typed_env *env,
-                            const struct event_type *type,
-                            const struct append_event *from,
-                            int64_t payload_limit, struct typed_event *event,
-                            struct diag *diag)
+static enum status encode(const struct typed_env *env,
+                          const struct event_type *type,
+                          const struct append_event *from,
+                          int64_t payload_limit, struct typed_event *event,
+                          struct diag *diag)
 {
-    int64_t now = clock_now(env->clock);
     struct append_event plain = *from;
-    enum status status = check_job(env, type, &from->job, diag);
+    enum status status = check_job(env->types, type, &from->job, diag);
 
     plain.job = (struct append_job){.priority = 0};
     if (status == STATUS_OK)
@@ -46,12 +42,45 @@ enum status typed_emit_make(const struct typed_env *env,
                           "a typed event has no revision; omit it");
     if (status != STATUS_OK)
         return status;
-    *event = (struct typed_event){
-        .type = type,
-        .rows = typed_rows_new(type->layout, env->arena),
-        .own_id = from->has_id && typed_is_stored(env->types, type),
-        .own_time = from->has_occurred_at,
-        .job = from->job};
+    event->rows = typed_rows_new(type->layout, env->arena);
+    if (typed_encode(type->layout, from->payload, env->strict, env->arena,
+                     event->rows, diag) != STATUS_OK ||
+        typed_decode(type->layout, event->rows, env->arena,
+                     &event->message.payload, diag) != STATUS_OK)
+        return diag_append(diag, "; see event type \"%s\" (%s:%d)", type->name,
+                           type->file, type->line);
+    return STATUS_OK;
+}
+
+enum status typed_emit_check(const struct event_types *types, bool strict,
+                             const struct append_event *event,
+                             int64_t payload_limit, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const struct typed_env env = {
+        .types = types, .strict = strict, .arena = &arena};
+    struct typed_event encoded;
+    const enum status status = encode(&env, typed_find(types, event->type),
+                                      event, payload_limit, &encoded, diag);
+
+    arena_free(&arena);
+    return status;
+}
+
+enum status typed_emit_make(const struct typed_env *env,
+                            const struct event_type *type,
+                            const struct append_event *from,
+                            int64_t payload_limit, struct typed_event *event,
+                            struct diag *diag)
+{
+    int64_t now = clock_now(env->clock);
+    enum status status;
+
+    *event = (struct typed_event){.type = type,
+                                  .own_id = from->has_id &&
+                                            typed_is_stored(env->types, type),
+                                  .own_time = from->has_occurred_at,
+                                  .job = from->job};
     event->job.unique = arena_copy(env->arena, from->job.unique);
     event->message = (struct message){
         .id = from->has_id ? from->id : uuid_v7(env->ids, now),
@@ -64,13 +93,12 @@ enum status typed_emit_make(const struct typed_env *env,
         .occurred_nanos = from->occurred_nanos,
         .sequence = MESSAGE_NO_SEQUENCE,
     };
-    if (typed_encode(type->layout, from->payload, env->strict, env->arena,
-                     event->rows, diag) != STATUS_OK ||
-        typed_decode(type->layout, event->rows, env->arena,
-                     &event->message.payload, diag) != STATUS_OK)
-        return diag_append(diag, "; see event type \"%s\" (%s:%d)", type->name,
-                           type->file, type->line);
-    return STATUS_OK;
+    status = encode(env, type, from, payload_limit, event, diag);
+    if (status != STATUS_OK ||
+        (from->job.unique.data == NULL && from->job.priority == 0))
+        return status;
+    return job_detail_require(
+        env, from->job.priority != 0 ? "priority" : "unique", diag);
 }
 
 enum status typed_emit_cancel(const struct typed_env *env, struct text unique,

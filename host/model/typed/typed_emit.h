@@ -7,6 +7,13 @@
 
 #include "model/typed/typed_store.h"
 
+/** Makes the checks of typed_emit_make that need no database. The event's type
+ * must be typed. */
+enum status typed_emit_check(const struct event_types *types, bool strict,
+                             const struct append_event *event,
+                             int64_t payload_limit,
+                             struct diag *diag) MUST_CHECK;
+
 /** Validates the event and copies it to env->arena. INVALID names the path of
  * the bad value. */
 enum status typed_emit_make(const struct typed_env *env,

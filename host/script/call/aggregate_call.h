@@ -31,6 +31,10 @@ enum status aggregate_call_command(void *self, const struct handler_call *call,
                                    struct handler_decision *decision,
                                    struct failure *failure) MUST_CHECK;
 
+/** Pushes a new table with the command's metadata. */
+void aggregate_call_push_metadata(lua_State *L,
+                                  const struct handler_command *command);
+
 /** Pushes the arguments of job->command. Returns false, and fails the job, if
  * they do not have their declared types. */
 bool aggregate_call_push_arguments(lua_State *L, struct handler_job *job);

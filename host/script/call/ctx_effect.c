@@ -181,10 +181,6 @@ static enum status pin_id(struct handler_code *code, lua_State *L,
 {
     struct uuid emitter;
 
-    if (!code->state->inputs.calls_services ||
-        !typed_has_listener(&code->set->event_types, event->type,
-                            DELIVERY_SYNC))
-        return STATUS_OK;
     ctx_effect_push_delivery_id(code, L);
     (void)uuid_parse(text_of(lua_tostring(L, -1)), &emitter);
     lua_pop(L, 1);
@@ -212,7 +208,8 @@ static int emit_typed(struct handler_code *code, lua_State *L,
         return luaL_error(L, "ctx:emit: %s", diag.message);
     queued_add(code, L, size_of(from));
     ctx_wait_begin(code, L);
-    status = from->has_id ? STATUS_OK : pin_id(code, L, &event, &diag);
+    status = effects_pins(effects, from) ? pin_id(code, L, &event, &diag)
+                                         : STATUS_OK;
     if (handler_sql_other_done(code->call->sql, status, &diag) != STATUS_OK) {
         ctx_wait_end(code, L);
         return lua_call_raise_host(L, &diag);
@@ -418,6 +415,8 @@ int ctx_effect_dispatch(lua_State *L)
     ctx_wait_end(code, L);
     if (status != STATUS_OK)
         return raise_failed(code, L, status, &failure, &diag);
+    for (size_t i = 0; i < outcome.ntyped; i++)
+        queued_add(code, L, size_of(&outcome.typed[i]));
     if (outcome.rejected)
         note_rejection(effects, &command, outcome.reason);
     if (returns_events || outcome.rejected)

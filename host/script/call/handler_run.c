@@ -1,5 +1,6 @@
 #include "script/call/handler_run.h"
 
+#include "engine/core/applier.h"
 #include "engine/core/attempt_slot.h"
 #include "model/event_correction.h"
 #include "model/saga/saga_steps.h"
@@ -397,18 +398,26 @@ static void set_slot(const struct handler_job *job, enum handler_entry entry)
     const struct handler_call *call = job->call;
     const struct message *order = job->saga != NULL ? job->saga->order.deadline
                                                     : NULL;
+    const struct unit *unit = call->charged;
+    struct attempt_call attempt = {
+        .kind = order != NULL || is_of_deadline(job) ? ATTEMPT_DEADLINE
+                                                     : kind_of(entry),
+        .message = order != NULL ? order : call->message,
+        .key = call->key,
+        .partition = call->partition,
+        .attempt = entry == ENTRY_ON_ERROR ? job->failures : call->attempt,
+    };
 
-    attempt_slot_start(
-        job->code->slot,
-        &(struct attempt_call){
-            .kind = order != NULL || is_of_deadline(job) ? ATTEMPT_DEADLINE
-                                                         : kind_of(entry),
-            .message = order != NULL ? order : call->message,
-            .key = call->key,
-            .partition = call->partition,
-            .attempt = entry == ENTRY_ON_ERROR ? job->failures : call->attempt,
-            .where = where_of(job, entry),
-        });
+    if (unit != NULL)
+        attempt = (struct attempt_call){
+            .kind = unit->deadline != NULL ? ATTEMPT_DEADLINE : ATTEMPT_HANDLER,
+            .message = unit->message,
+            .key = unit->key,
+            .partition = unit->partition,
+            .attempt = unit->attempt,
+        };
+    attempt.where = where_of(job, entry);
+    attempt_slot_start(job->code->slot, &attempt);
 }
 
 /* State that a nested call must restore when it ends. */

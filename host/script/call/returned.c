@@ -114,6 +114,15 @@ const char *returned_stranger(lua_State *L, int index, const char *const *names)
     return NULL;
 }
 
+/* moontide.event marks an event that has options of jobs, because other tables
+ * may have members such as `priority` too. */
+static bool has_job_options(lua_State *L, int index)
+{
+    return luaL_getmetafield(L, index, "__metatable") != 0 &&
+           lua_type(L, -1) == LUA_TSTRING &&
+           strcmp(lua_tostring(L, -1), "moontide.job") == 0;
+}
+
 bool returned_is_event(lua_State *L, int index)
 {
     int top = lua_gettop(L);
@@ -121,13 +130,14 @@ bool returned_is_event(lua_State *L, int index)
 
     if (!lua_istable(L, index) || native_kind(L, index) != NATIVE_NONE)
         return false;
-    luaL_checkstack(L, 4, NULL);
+    luaL_checkstack(L, 8, NULL);
     lua_pushliteral(L, "type");
     lua_rawget(L, index);
     lua_pushliteral(L, "payload");
     lua_rawget(L, index);
     is = lua_type(L, -2) == LUA_TSTRING && !lua_isnil(L, -1) &&
-         returned_stranger(L, index, returned_event_names) == NULL;
+         (returned_stranger(L, index, returned_event_names) == NULL ||
+          has_job_options(L, index));
     lua_settop(L, top);
     return is;
 }

@@ -8,7 +8,8 @@
 
 #include "script/call/handler_run.h"
 
-/** The members of a moontide.event result; NULL-terminated. */
+/** The members of a moontide.event result, without the options of jobs;
+ * NULL-terminated. */
 extern const char *const returned_event_names[];
 
 /**

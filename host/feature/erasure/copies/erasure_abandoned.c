@@ -49,6 +49,7 @@ static enum status take_row(void *arg, const struct erasure_row *read,
     const bool outweighed =
         erasure_work_is_number(read->roles[ROLE_KEY]) && cause.data != NULL &&
         erasure_origins_of(work, TEXT_NONE, cause) == 0 &&
+        !erasure_origins_has_command(work, cause, read->roles[ROLE_KEY]) &&
         erasure_origins_of_sender(work, read->roles[ROLE_METADATA]).origin == 0;
     struct row row = {*read, event_rewrite_is_subject(work->subject, tag)};
 

@@ -225,6 +225,28 @@ static void add_messages(struct erasure_work *work,
     }
 }
 
+/* Causes are UUIDs, so they do not collide with the types of sagas. */
+static void add_commands(struct erasure_work *work,
+                         const struct erasure_topic *topic)
+{
+    for (size_t i = 0; i < topic->count; i++) {
+        const struct message *event = &topic->changes[i].before;
+        const struct text cause = erasure_work_cause(&work->arena, event);
+        bool added;
+
+        if (cause.data != NULL)
+            map_put(&work->origins,
+                    erasure_work_pair(&work->arena, cause, event->key),
+                    ORIGIN_KNOWN, &added);
+    }
+}
+
+bool erasure_origins_has_command(const struct erasure_work *work,
+                                 struct text cause, struct text key)
+{
+    return erasure_origins_of(work, cause, key) != 0;
+}
+
 enum status erasure_origins_find(struct erasure_work *work, struct diag *diag)
 {
     size_t count;
@@ -236,6 +258,8 @@ enum status erasure_origins_find(struct erasure_work *work, struct diag *diag)
         add(work, TEXT_NONE, work->event_ids[i],
             ORIGIN_KNOWN | ORIGIN_PERSONAL);
     add_messages(work, &work->followers, ORIGIN_KNOWN);
+    add_commands(work, &work->followers);
+    add_commands(work, erasure_work_topic(work, TOPIC_EVENT_STORE));
     for (const struct erasure_topic *t = work->topics; t != NULL; t = t->next)
         if (read_model_topic_projection(t->name) != NULL)
             add_messages(work, t, ORIGIN_KNOWN | ORIGIN_PERSONAL);

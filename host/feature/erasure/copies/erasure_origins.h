@@ -25,6 +25,11 @@ enum status erasure_origins_find(struct erasure_work *work,
 unsigned erasure_origins_of(const struct erasure_work *work,
                             struct text saga_type, struct text id);
 
+/** Whether an event of the subject has this cause and key. The typed events of
+ * its command have them too. */
+bool erasure_origins_has_command(const struct erasure_work *work,
+                                 struct text cause, struct text key);
+
 /** Adds a typed event that stems from the subject's events. */
 void erasure_origins_add(struct erasure_work *work, struct text id);
 

@@ -252,6 +252,9 @@ static void describe_decision(const struct handler_decision *decision,
     for (size_t i = 0; i < decision->count; i++)
         buffer_printf(line, "%s" TEXT_FORMAT, i > 0 ? ", " : " with ",
                       TEXT_ARGS(decision->events[i].type));
+    for (size_t i = 0; i < decision->ntyped; i++)
+        buffer_printf(line, "%s" TEXT_FORMAT, i > 0 ? ", " : "; emits ",
+                      TEXT_ARGS(decision->typed[i].type));
 }
 
 /* A command can run again on a newer state, so its id is the line's key. */
