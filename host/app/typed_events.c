@@ -112,11 +112,11 @@ enum status typed_events_create(struct application *app,
     const struct event_types *types = script_event_types(script);
     enum status status = typed_events_each(&review, check_names, diag);
 
-    if (status == STATUS_OK && review.has_types)
+    if (status == STATUS_OK && typed_uses_jobs(types))
         status = optional_tables_require(app, TABLES, diag);
-    if (status == STATUS_OK && review.has_types)
+    if (status == STATUS_OK && typed_uses_jobs(types))
         status = prepare_details(app, types, diag);
-    if (status == STATUS_OK && review.has_types)
+    if (status == STATUS_OK && typed_uses_jobs(types))
         status = optional_tables_try(app, TABLE_BIT(TABLE_STATE),
                                      &app->job_routes.usable, diag);
     /* Subcommands run synchronous listeners too, and those may publish. */

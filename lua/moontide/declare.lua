@@ -538,8 +538,8 @@ function declare.finish(inspect, library, untimed)
     list[#list + 1] = d
   end
   -- They are not consumers either, so they follow the aggregates.
-  for _, d in ipairs(typed_listeners) do
-    aggregates[#aggregates + 1] = d
+  for _, list in ipairs { typed_listeners, require("moontide.declare_calls").listeners(ordered) } do
+    for _, d in ipairs(list) do aggregates[#aggregates + 1] = d end
   end
   listener.check_all(ordered)
   saga_steps.check_all(ordered)

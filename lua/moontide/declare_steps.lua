@@ -1,17 +1,21 @@
 --- Orchestrated sagas: what moontide.saga makes of `steps`, checked. The
 -- declaration gets steps (a list of tables with name, pivot, retriable, forward,
 -- fails and, if it can be undone, back; forward and back have to, command,
--- succeeds, timeout in microseconds and message, a function), on_end, cancels (a
+-- succeeds, timeout in microseconds and message, a function, or for a call those of
+-- declare_calls.lua), on_end, cancels (a
 -- list), on_cancel_refused, and the types that are answers among its types.
+local calls = require "moontide.declare_calls"
 local take = require "moontide.declare_take"
 
 local fail, describe = take.fail, take.describe
 
 local STEP = {
   "name", "to", "command", "message", "succeeds", "fails", "timeout", "compensate", "pivot", "retriable",
-  "aggregate", "id", "when",
+  "aggregate", "id", "when", "call", unpack(calls.OPTIONS),
 }
-local COMPENSATION = { "to", "command", "message", "succeeds", "timeout", "aggregate", "id" }
+local COMPENSATION = {
+  "to", "command", "message", "succeeds", "timeout", "aggregate", "id", "call", unpack(calls.OPTIONS),
+}
 
 local LOCAL_RETRY = 1000000 -- microseconds before a rejected local command runs again, at least
 
@@ -115,8 +119,34 @@ local function take_local(d, where, spec, forward)
   }
 end
 
+--- Returns nil unless the step, or its compensation, has `call`.
+---@param d table
+---@param where string
+---@param spec table
+---@param step string
+---@param forward table? the step's command, if this is its compensation
+---@return table?
+local function take_call(d, where, spec, step, forward)
+  if spec.call == nil then
+    for _, key in ipairs(calls.OPTIONS) do
+      if spec[key] ~= nil then fail(d, "%s: %s requires call", where, key) end
+    end
+    return nil
+  end
+  local call = calls.take(d, where, spec, step, forward ~= nil)
+  if spec.timeout == nil and (not forward or forward.aggregate) then
+    fail(d, '%s has a call but no timeout, as in timeout = "10m"', where)
+  end
+  call.timeout = spec.timeout == nil and forward and forward.timeout or take_timeout(d, where, spec.timeout)
+  call.message, call.id_member = take_message(d, where, spec), id_member(d, spec.message)
+  return call
+end
+
 local function take_forward(d, where, spec)
-  if spec.aggregate ~= nil then
+  local call = take_call(d, where, spec, spec.name)
+  if call then
+    return call
+  elseif spec.aggregate ~= nil then
     return take_local(d, where, spec, {})
   elseif spec.id ~= nil then
     fail(d, "%s: id requires aggregate", where)
@@ -150,7 +180,12 @@ local function take_back(d, where, spec, forward)
       where, take.show(compensate))
   end
   take.only(d, compensate, COMPENSATION, where .. ": ")
-  if compensate.aggregate ~= nil or forward.aggregate and compensate.to == nil then
+  local call = take_call(d, where, compensate, spec.name, forward)
+  if call then
+    return call
+  elseif forward.call and compensate.aggregate == nil and compensate.to == nil then
+    fail(d, "%s needs call, to or aggregate, as in compensate = { call = function(message, ctx) ... end }", where)
+  elseif compensate.aggregate ~= nil or forward.aggregate and compensate.to == nil then
     return take_local(d, where, compensate, forward)
   elseif compensate.id ~= nil then
     fail(d, "%s: id requires aggregate", where)
@@ -184,7 +219,7 @@ local function is_compensated(d, where, spec, step)
     return false
   elseif spec.compensate == nil then
     fail(d, "%s has no compensate: specify how to undo it, or false if nothing needs undoing", where)
-  elseif spec.compensate and #step.forward.succeeds == 0 and not step.forward.aggregate then
+  elseif spec.compensate and #step.forward.succeeds == 0 and step.forward.to then
     fail(d, "%s has compensate but no succeeds: a success reply is needed because the command may arrive after its "
       .. "compensation",
       where)

@@ -3,7 +3,7 @@ local kit = require "spec.support.kit"
 
 local SCRIPT = [[
 local function note(saga, event) saga.state[event.type] = event.payload.n or true end
-local function message(saga, event)
+local function message(saga, event, ctx)
   local n = $n
   return { order = saga.id, n = n, version = $version }
 end

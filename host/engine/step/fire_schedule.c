@@ -42,20 +42,18 @@ void fire_set_next(struct consumer *c, int64_t due_at)
         c->fire.next_at = due_at;
 }
 
-/* The poll for a deadline that this process has set is not delayed, because
- * that poll will not be empty. */
-void fire_note(struct consumer *c)
+void fire_expect(struct consumer *c, int64_t due_at)
 {
-    int64_t due_at;
-
-    if (c->applier.ops->earliest == NULL)
-        return;
-    due_at = c->applier.ops->earliest(c->applier.self);
-    if (c->sources.first != NULL)
-        c = c->sources.first;
     if (due_at < c->fire.next_at)
         c->fire.not_before = 0;
     fire_set_next(c, due_at);
+}
+
+void fire_note(struct consumer *c)
+{
+    if (c->applier.ops->earliest != NULL)
+        fire_expect(sources_first(c),
+                    c->applier.ops->earliest(c->applier.self));
 }
 
 void fire_allow(struct consumer *c, int64_t until)

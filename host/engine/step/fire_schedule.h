@@ -34,6 +34,10 @@ void fire_note(struct consumer *consumer);
 /** Schedules a poll at `due_at` (deadline_clock), unless one comes earlier. */
 void fire_set_next(struct consumer *consumer, int64_t due_at);
 
+/** The same for a deadline that this process has set. That poll will not be
+ * empty, so it is not delayed. */
+void fire_expect(struct consumer *consumer, int64_t due_at);
+
 /** From now on, only deadlines that are due by `until` fire. This limit can
  * only increase. The ends are read again, so the messages that are stored by
  * now precede those deadlines. */

@@ -8,6 +8,7 @@
 #include "feature/jobs/job_upkeep.h"
 #include "model/http/caller.h"
 #include "run/host/host_parts.h"
+#include "run/host/host_watch.h"
 
 /* Polling interval for jobs while only consumers have work. */
 #define BUSY_POLL_US  (CLOCK_SECOND / 20)
@@ -36,7 +37,8 @@ struct host_jobs {
     struct deferred *listeners;  /* ordered by priority */
     size_t count;
     struct job_progress progress; /* of `resume`, until the step reports it */
-    bool stores;                  /* some typed event is stored */
+    bool stores;                  /* see typed_uses_jobs */
+    bool had_calls; /* the last poll found an unfinished call of a saga */
     int64_t poll_at, upkeep_at, due_at, stalled_until; /* monotonic */
 };
 
@@ -96,8 +98,7 @@ static enum status open_listeners(void *self, struct diag *diag)
     for (size_t i = 0; i < types->nlisteners; i++)
         if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED)
             add_listener(jobs, &types->listeners[i]);
-    for (size_t i = 0; i < types->count; i++)
-        jobs->stores |= typed_is_stored(types, &types->items[i]);
+    jobs->stores = typed_uses_jobs(types);
     return STATUS_OK;
 }
 
@@ -218,6 +219,8 @@ static enum status step_listener(struct host_jobs *jobs, struct deferred *d,
     status = step_metered(jobs, d, polled ? &head : NULL, &own, diag);
     metrics_add(jobs->host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
                 d->declaration->name, "", own.completed);
+    if (own.completed > 0 && d->declaration->delivery.saga != NULL)
+        host_expect_deadline(jobs->host, d->declaration->delivery.saga);
     if (own.worked && !head.paused)
         *urgent = priority;
     if (own.worked)
@@ -317,6 +320,28 @@ static enum status poll_and_step(struct host_jobs *jobs,
                                : status;
 }
 
+/* Another worker may have finished a call, and set the deadline that wakes one
+ * of this worker's sagas. */
+static enum status watch_calls(struct host_jobs *jobs, bool worked,
+                               struct diag *diag)
+{
+    const bool had_calls = jobs->had_calls;
+
+    jobs->had_calls = false;
+    for (size_t i = 0; i < jobs->count; i++) {
+        const struct declaration *d = jobs->listeners[i].declaration;
+        const struct job_head *head = job_upkeep_head(&jobs->heads, d->name);
+
+        jobs->had_calls |= d->delivery.saga != NULL && head != NULL &&
+                           (head->due_at[JOB_RUNNING] != JOB_NEVER ||
+                            (head->due_at[JOB_PENDING] != JOB_NEVER &&
+                             !head->paused));
+    }
+    jobs->had_calls |= had_calls && worked;
+    return had_calls && !worked ? host_poll_deadlines(jobs->host, diag)
+                                : STATUS_OK;
+}
+
 /* Completes jobs before the round's polls, which their commit then carries. */
 static enum status resume(void *self, struct diag *diag)
 {
@@ -346,6 +371,8 @@ static enum status step(void *self, enum status status, bool *worked,
         return STATUS_OK;
     jobs->progress = (struct job_progress){.worked = false};
     status = poll_and_step(jobs, &progress, diag);
+    if (status == STATUS_OK)
+        status = watch_calls(jobs, progress.worked, diag);
     jobs->poll_at = progress.worked ? 0 : clock_monotonic() + BUSY_POLL_US;
     host->before.applied += progress.completed;
     host->before.failed += progress.failed;

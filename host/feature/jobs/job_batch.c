@@ -9,6 +9,7 @@
 #include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_input.h"
+#include "store/topic/notify.h"
 
 /* A transaction starts no further job after running this long. */
 #define HANDLERS_US (CLOCK_SECOND / 20)
@@ -43,11 +44,21 @@ struct pass {
     bool explained; /* `failure` says why the transaction failed */
 };
 
+/* No attempt of a call starts once its step has stopped waiting. One that has
+ * started continues, because the saga must learn its outcome. */
+static bool is_obsolete(const struct task *task)
+{
+    return task->call != NULL && (task->call->message.payload.data == NULL ||
+                                  (!task->started && !task->call->open));
+}
+
 static void fail(const struct pass *p, struct task *task)
 {
     p->step->decided = true;
     task->state = TASK_FAILED;
-    task->permanent = p->failure.permanent;
+    /* A call only gives up if a retry could repeat it under another key. */
+    task->permanent = p->failure.permanent &&
+                      (task->call == NULL || task->journal.unsafe != NULL);
     /* A job that waits for other scripts or for the tag index uses no attempt.
      */
     task->snooze_us = p->failure.waits && task->job.gave_up == NULL
@@ -66,7 +77,7 @@ static void complete(const struct pass *p, struct task *task)
     task->state = TASK_GONE;
     journal_complete(&task->journal);
     p->batch->completed += task->job.gave_up == NULL;
-    if (before > journal_confirmed(&task->journal))
+    if (before > journal_confirmed(&task->journal) && !is_obsolete(task))
         log_write(
             p->batch->log, LOG_WARN,
             &(struct log_about){.consumer = task->job.listener, .every = true},
@@ -165,7 +176,8 @@ static struct effects_scope begin_run(const struct pass *p, struct task *task)
         &task->journal, p->batch->calls, &task->delivery_id, p->count == 1);
 
     scope.gave_up = job->gave_up;
-    scope.replayed_at = job->retried_at;
+    scope.replayed_at = task->call == NULL ? job->retried_at : 0;
+    scope.answer = task->call != NULL ? &task->call->answer : NULL;
     return scope;
 }
 
@@ -237,6 +249,9 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
         if (!may_run(p, task))
             continue;
         task->state = TASK_OPEN;
+        task->done = is_obsolete(task);
+        if (task->done)
+            continue;
         status = run_handler(p, i, &verdict, diag);
         batch->started += !task->started;
         task->started = true;
@@ -259,6 +274,25 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
             fail(p, task);
     }
     return status;
+}
+
+static enum status queue_answers(const struct pass *p, struct diag *diag)
+{
+    const struct typed_env *env = p->batch->env;
+    enum status status = STATUS_OK;
+    bool any = false;
+
+    for (size_t i = 0; status == STATUS_OK && i < p->count; i++) {
+        const struct task *task = p->tasks[i];
+
+        if (!task->done || task->call == NULL || is_obsolete(task))
+            continue;
+        status = job_calls_answer(env, task->call, diag);
+        any = true;
+    }
+    return status == STATUS_OK && any && env->notify
+               ? notify_send(env->db, diag)
+               : status;
 }
 
 static enum status commit(struct pass *p, struct diag *diag)
@@ -287,6 +321,8 @@ static enum status commit(struct pass *p, struct diag *diag)
         status = p->applier.ops->finish(p->applier.self, env->db, &p->failure,
                                         diag);
     p->explained = status == STATUS_FAILED && p->failure.reason[0] != '\0';
+    if (status == STATUS_OK)
+        status = queue_answers(p, diag);
     if (status == STATUS_OK)
         status = job_commit_done(&p->step->commit, &done, diag);
     if (status != STATUS_OK)

@@ -17,6 +17,7 @@
 #ifndef HOST_FEATURE_JOBS_JOB_BATCH_H
 #define HOST_FEATURE_JOBS_JOB_BATCH_H
 
+#include "feature/jobs/job_calls.h"
 #include "feature/jobs/job_poll.h"
 #include "model/effect/listener.h"
 #include "model/http/journal.h"
@@ -42,6 +43,8 @@ struct task {
     int64_t resume_at; /* monotonic time at which a TASK_LOCKED task resumes */
     struct journal journal;
     struct uuid delivery_id;
+    /* For a saga's call: the input of the current step, and otherwise NULL. */
+    struct job_call *call;
 };
 
 struct job_batch {

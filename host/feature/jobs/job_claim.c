@@ -3,6 +3,7 @@
 #include "base/sizes.h"
 #include "driver/db/db_chain.h"
 #include "driver/net/rate.h"
+#include "feature/jobs/job_calls.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_order.h"
 #include "model/typed/job_detail.h"
@@ -238,6 +239,8 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
         choose(env, claim, &window, now);
         status = job_claim_write(env, d, JOB_UPDATE, &claim->changed, diag);
     }
+    if (status == STATUS_OK && d->delivery.saga != NULL)
+        status = job_calls_count(env, JOB_CALLS_CLAIMED, &claim->changed, diag);
     if (status == STATUS_OK && d->delivery.interval_us > 0 &&
         !claim->superseded)
         status = job_store_set_rate(env, d->name, claim->rate_at, diag);

@@ -41,12 +41,9 @@ static enum status jobs_and_events(struct cleanup_batch *b, struct diag *diag)
     struct arena arena = ARENA_EMPTY;
     const struct typed_env env = typed_events_env(b->app, b->app->script,
                                                   &arena);
-    bool stores = false;
     enum status status;
 
-    for (size_t i = 0; i < env.types->count; i++)
-        stores |= typed_is_stored(env.types, &env.types->items[i]);
-    if (!stores)
+    if (!typed_uses_jobs(env.types))
         return STATUS_OK;
     if (cursors == NULL || strcmp(cursors->version, env.version) != 0) {
         mem_free(cursors);

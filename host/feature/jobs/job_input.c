@@ -29,6 +29,7 @@ enum status job_input_load(const struct job_batch *batch, struct task **tasks,
     const struct typed_env *env = batch->env;
     struct uuid *ids = arena_alloc(env->arena, count * sizeof(*ids));
     struct jobs jobs = {.count = 0};
+    struct job_call *steps = NULL;
     const char **calls;
     size_t nids = 0;
     enum status status;
@@ -43,10 +44,16 @@ enum status job_input_load(const struct job_batch *batch, struct task **tasks,
                                    diag);
     if (status == STATUS_OK)
         status = job_store_events(env, &jobs, events, diag);
+    if (status == STATUS_OK && batch->declaration->delivery.saga != NULL)
+        status = job_calls_load(env, &jobs, &steps, diag);
     if (status == STATUS_OK)
         status = db_flush(env->db, NULL, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        replace_unreadable(&(*events)[i], &tasks[i]->job);
+        tasks[i]->call = steps != NULL ? &steps[i] : NULL;
+        if (steps != NULL)
+            (*events)[i].message = steps[i].message;
+        else
+            replace_unreadable(&(*events)[i], &tasks[i]->job);
         if (calls != NULL && tasks[i]->journal.nkeys == 0)
             journal_add_keys(&tasks[i]->journal, &tasks[i]->delivery_id,
                              *calls++);

@@ -121,6 +121,19 @@ static bool gives_up(const struct job *job)
     return job->read_as == JOB_DELAYED && job->status != JOB_PENDING;
 }
 
+static void report_call(const struct job_lane *lane, const struct job *job,
+                        const struct failure *failure, const char *cause)
+{
+    const bool last = job->status == JOB_FAILED;
+
+    log_write(lane->options.log, last ? LOG_ERROR : LOG_WARN,
+              &(struct log_about){.consumer = job->listener, .alike = cause},
+              "the call for saga '%s' failed: %s; attempt %d, %s", job->key,
+              failure->reason, job->attempts,
+              last ? "it waits for `moontide sagas retry`"
+                   : "it is retried while the step waits");
+}
+
 static void report(struct job_lane *lane, const struct jobs *changed,
                    struct job_progress *progress)
 {
@@ -128,6 +141,7 @@ static void report(struct job_lane *lane, const struct jobs *changed,
         const struct job *job = &changed->items[i];
         bool last = job->status == JOB_FAILED || job->status == JOB_FAILING;
         char cause[FAILURE_CAUSE_SIZE];
+        const struct declaration *d = lane->declaration;
         struct failure failure;
 
         progress->worked = true;
@@ -142,13 +156,16 @@ static void report(struct job_lane *lane, const struct jobs *changed,
         failure_recorded(&failure,
                          text_of(job->error != NULL ? job->error : ""));
         failure_cause(&failure, cause);
+        if (d->delivery.saga != NULL) {
+            report_call(lane, job, &failure, cause);
+            continue;
+        }
         log_write(
             lane->options.log, last ? LOG_ERROR : LOG_WARN,
             &(struct log_about){.consumer = job->listener, .alike = cause},
             "job %s for %s failed: %s; attempt %d of %d, %s",
             typed_store_id(&lane->arena, &job->id).data, job->type,
-            failure.reason, job->attempts,
-            lane->declaration->policy.retry.attempts,
+            failure.reason, job->attempts, d->policy.retry.attempts,
             last ? "giving up; see `moontide jobs`" : "it will be retried");
     }
 }
@@ -222,6 +239,26 @@ static enum status write_traces(struct job_lane *lane, struct diag *diag)
                                     rows, count, &lane->arena, diag);
 }
 
+static enum status count_calls(struct job_lane *lane, const struct jobs *rows,
+                               struct diag *diag)
+{
+    struct jobs returned = {.count = 0}, snoozed = {.count = 0};
+    enum status status;
+
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct task *task = &lane->tasks[i];
+
+        if (rows->items[i].status != JOB_RUNNING && !task->started)
+            job_add(&returned, &task->job, &lane->arena);
+        else if (task->state == TASK_FAILED && task->snooze_us > 0)
+            job_add(&snoozed, &task->job, &lane->arena);
+    }
+    status = job_calls_count(&lane->env, JOB_CALLS_RETURNED, &returned, diag);
+    return status == STATUS_OK
+               ? job_calls_count(&lane->env, JOB_CALLS_SNOOZED, &snoozed, diag)
+               : status;
+}
+
 /* Records failures, returns the jobs that did not start to the queue, and
  * renews the leases of the remaining jobs. */
 static enum status store_outcomes(struct job_lane *lane,
@@ -251,6 +288,8 @@ static enum status store_outcomes(struct job_lane *lane,
     if (status == STATUS_OK)
         status = job_claim_write(&lane->env, lane->declaration,
                                  JOB_UPDATE_IF_OWNED, &rows, diag);
+    if (status == STATUS_OK && lane->declaration->delivery.saga != NULL)
+        status = count_calls(lane, &rows, diag);
     if (status == STATUS_OK && *lane->env.keeps_traces)
         status = write_traces(lane, diag);
     if (status == STATUS_OK)

@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "base/sizes.h"
+#include "feature/jobs/job_calls.h"
 #include "feature/jobs/job_gaps.h"
 #include "feature/jobs/job_past.h"
 #include "feature/jobs/job_throttle.h"
@@ -118,12 +119,19 @@ static enum status delete_page(void *arg, const struct typed_env *env,
 {
     struct job_operation *op = arg;
     struct jobs deleted = {.count = 0};
+    struct job_call *calls = NULL;
     enum status status = begin(env, op, diag);
 
     if (status == STATUS_OK && op->selection.dry_run)
         status = job_detail_load(env, jobs, diag);
-    for (size_t i = 0; i < jobs->count; i++)
-        if (takes(env, op, &jobs->items[i]))
+    if (status == STATUS_OK)
+        status = job_calls_load(env, jobs, &calls, diag);
+    /* A compensation waits for a running attempt only while its job exists. */
+    for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++)
+        if (calls[i].open || (calls[i].saga_type != NULL &&
+                              jobs->items[i].status == JOB_RUNNING))
+            op->kept++;
+        else if (takes(env, op, &jobs->items[i]))
             job_add(&deleted, &jobs->items[i], env->arena);
     if (writes(op, status) && deleted.count > 0)
         status = job_unique_delete(env, &deleted, diag);
@@ -136,6 +144,7 @@ enum status job_operate_delete(const struct typed_env *env,
                                struct job_operation *op, struct diag *diag)
 {
     op->filter.done = &op->done;
+    op->kept = 0;
     return job_view_each(env, &op->filter, delete_page, op, diag);
 }
 
@@ -369,8 +378,9 @@ enum status job_operate_replay(const struct typed_env *env,
         const struct event_type *type = typed_find(env->types,
                                                    listener->types[i]);
 
-        if (type->recorded && (op->filter.type == NULL ||
-                               strcmp(op->filter.type, type->name) == 0))
+        if (type != NULL && type->recorded &&
+            (op->filter.type == NULL ||
+             strcmp(op->filter.type, type->name) == 0))
             streams[count++] = (struct stream){
                 .type = type, .start.stored_at = op->filter.search.since};
     }

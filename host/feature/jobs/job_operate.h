@@ -17,6 +17,7 @@ struct job_operation {
     const volatile sig_atomic_t *stop;
     int64_t now;     /* from job_store_now */
     int64_t changed; /* output: the number of changes */
+    int64_t kept;    /* output: the calls that a deletion has left out */
     bool done;       /* the selection has no more jobs */
 };
 

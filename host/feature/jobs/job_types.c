@@ -165,7 +165,7 @@ enum status job_types_accept(struct application *app,
     struct typed_review review = {.env = typed_events_env(app, script, NULL)};
     enum status status = typed_events_each(&review, accept_type, diag);
 
-    return status == STATUS_OK && review.has_types
+    return status == STATUS_OK && typed_uses_jobs(review.env.types)
                ? register_listeners(app, script, diag)
                : status;
 }

@@ -1,6 +1,7 @@
 #include "feature/jobs/job_view.h"
 
 #include "base/sizes.h"
+#include "feature/jobs/job_calls.h"
 #include "feature/jobs/job_lookup.h"
 #include "feature/jobs/job_upkeep.h"
 #include "model/typed/job_unique.h"
@@ -72,7 +73,7 @@ static enum status keep_payloads(const struct walk *w, struct jobs *jobs,
         return diag_set(diag, STATUS_CONFIG,
                         "--payload needs the scripts, which do not load; see "
                         "`moontide check`");
-    status = job_store_events(&w->env, jobs, &events, diag);
+    status = job_calls_events(&w->env, jobs, &events, diag);
     for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++)
         if (search_in_json(w->filter->payload, events[i].message.payload))
             jobs->items[kept++] = jobs->items[i];

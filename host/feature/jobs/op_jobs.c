@@ -6,6 +6,7 @@
 #include "app/tries.h"
 #include "app/typed_events.h"
 #include "feature/erasure/erasure_indexes.h"
+#include "feature/jobs/job_calls.h"
 #include "feature/jobs/job_operate.h"
 #include "feature/jobs/job_types.h"
 #include "model/typed/job_detail.h"
@@ -268,7 +269,7 @@ static enum status add_events(const struct typed_env *env, struct jobs *jobs,
                               struct listed_job *rows, struct diag *diag)
 {
     struct typed_event *events;
-    enum status status = job_store_events(env, jobs, &events, diag);
+    enum status status = job_calls_events(env, jobs, &events, diag);
     const char *why = status == STATUS_OK
                           ? "no loaded script declares its type"
                           : arena_string(env->arena, text_of(diag->message));
@@ -447,6 +448,11 @@ static enum status change_jobs(struct op_call *call, struct job_change *c,
         status = c->op.selection.dry_run
                      ? change_once(c, diag)
                      : tries_change(c->env.db, change_once, c, diag);
+    if (c->op.kept > 0)
+        log_write(&call->context.app->log, LOG_WARN, NULL,
+                  "kept %lld job%s, because sagas await those calls; see "
+                  "`moontide sagas cancel` and `moontide sagas confirm`",
+                  (long long)c->op.kept, c->op.kept == 1 ? "" : "s");
     *(int64_t *)op_data(call, sizeof(int64_t)) = c->op.changed;
     return status;
 }

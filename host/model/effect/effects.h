@@ -67,6 +67,14 @@ struct effects_options {
     struct chain_watch *chains; /* may be NULL */
 };
 
+/** The input and the result of a saga step's `call`. */
+struct effects_answer {
+    const struct uuid *call_id; /* of the call that it compensates, or NULL */
+    struct arena *arena;        /* holds the result */
+    bool rejected;
+    struct text json; /* the result or the reason; TEXT_NONE for nil */
+};
+
 /** The state of one run of a listener's handler. */
 struct effects_scope {
     struct journal
@@ -76,6 +84,7 @@ struct effects_scope {
     int calls;                      /* number of ctx:http calls */
     int depth;                      /* nesting depth of synchronous listeners */
     const char *gave_up; /* the job's final error, if on_failed is to run */
+    struct effects_answer *answer; /* set in the job of a saga step */
 };
 
 struct effects_scope *effects_scope(struct effects *effects);

@@ -81,6 +81,13 @@ static void log_step(const struct saga_batch *b, const struct saga_slot *slot,
                   TEXT_ARGS(step), TEXT_ARGS(saga),
                   TEXT_ARGS(alert->row.reason));
         break;
+    case SAGA_STEPS_UNKNOWN:
+        log_write(b->options.log, LOG_ERROR, &about,
+                  "saga '%.*s' has failed, but an earlier message of its pivot "
+                  "'%.*s' may have run: ask the receiver, and then run "
+                  "`moontide sagas resolve`",
+                  TEXT_ARGS(saga), TEXT_ARGS(step));
+        break;
     case SAGA_STEPS_BEYOND:
         log_write(b->options.log, LOG_ERROR, &about,
                   "step '%.*s' of saga '%.*s' succeeded after the saga was "

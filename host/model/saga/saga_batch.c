@@ -5,9 +5,10 @@
 #include "engine/rows/deadline.h"
 #include "model/cause.h"
 #include "model/effect/effects_unit.h"
-#include "model/saga/saga_flow.h"
+#include "model/saga/saga_history.h"
 #include "model/saga/saga_restart.h"
 #include "model/saga/saga_revision.h"
+#include "model/saga/saga_round.h"
 
 /* Tag for statements that do not come from a handler. */
 #define TAG_OWN INT64_MAX
@@ -76,6 +77,11 @@ void saga_batch_begin(struct saga_batch *b, const struct unit *units,
                       size_t count)
 {
     b->nslots = 0;
+    b->is_woken = false;
+    for (size_t i = 0; i < count; i++)
+        b->is_woken |= units[i].deadline != NULL &&
+                       text_equal(units[i].deadline->name,
+                                  TEXT_LITERAL(SAGA_ROUND_CALL));
     map_clear(&b->ids);
     map_clear(&b->request_ids);
     b->requests = NULL;
@@ -167,7 +173,7 @@ enum status saga_batch_load(struct saga_batch *b, struct db *db,
         slot->state = rows[i].state;
     }
     if (status == STATUS_OK)
-        status = saga_flow_load(b, db, diag);
+        status = saga_history_load(b, db, diag);
     return status;
 }
 
@@ -451,7 +457,7 @@ enum status saga_batch_finish(struct saga_batch *b, struct db *db,
     if (status == STATUS_OK)
         status = saga_association_save(b, db, TAG_OWN, diag);
     if (status == STATUS_OK)
-        status = saga_flow_save(b, db, TAG_OWN, diag);
+        status = saga_history_save(b, db, TAG_OWN, diag);
     if (status == STATUS_OK)
         status = saga_deadlines_send(b->deadlines, db, diag);
     if (status != STATUS_OK)

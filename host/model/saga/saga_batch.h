@@ -35,8 +35,9 @@ struct saga_batch_options {
     const struct topics *topics;
     int partitions; /* 0: a UUID finds only its exact saga */
     struct effects_options effects;
-    int64_t time_limit;    /* microseconds that queued statements may take */
-    const struct log *log; /* for conditions that need an operator */
+    int64_t time_limit;       /* microseconds that queued statements may take */
+    const struct log *log;    /* for conditions that need an operator */
+    const bool *keeps_rounds; /* MOONTIDE_SAGA_ROUNDS is usable; may be NULL */
 };
 
 /** One saga of the transaction. Its index in the list is its slot number. */
@@ -54,6 +55,7 @@ struct saga_slot {
     struct text chain;           /* see model/saga/saga_correlation.h */
     int restarts;                /* instances that this batch has replaced */
     struct saga_instance former; /* the first of them, if it is `stored` */
+    struct saga_steps *passed;   /* their rounds whose problems are unsaved */
     int64_t ignored, ignored_at; /* start events, and the last one's position */
     struct saga_alert *alerts;   /* model/saga/saga_alert.c */
 };
@@ -76,6 +78,7 @@ struct saga_batch {
     struct saga_slot *slots;
     size_t nslots, slots_capacity;
     struct buffer json;
+    bool is_woken;                   /* a unit brings the outcome of a call */
     const char *suspended_deadlines; /* SAGA_DECLARED_DEADLINES, or NULL */
     struct saga_associations associations;
     struct map request_ids;        /* command id -> place in `requests` */

@@ -48,6 +48,35 @@ const struct message *saga_correlation_inherit(const struct message *reply,
     return copy;
 }
 
+const struct message *saga_correlation_impose(const struct message *event,
+                                              struct text chain,
+                                              struct arena *arena)
+{
+    struct json_members members = outgoing_members(event->metadata);
+    struct buffer out = BUFFER_EMPTY, scratch = BUFFER_EMPTY;
+    struct json_value value;
+    struct message *copy;
+    struct text key;
+
+    if (outgoing_member(arena, chain, MEMBER).data == NULL)
+        return event;
+    while (json_members_next(&members, &scratch, &key, &value)) {
+        if (text_equal(key, TEXT_LITERAL(MEMBER)))
+            continue;
+        buffer_append_char(&out, out.len == 0 ? '{' : ',');
+        json_write_string(&out, key);
+        buffer_append_char(&out, ':');
+        buffer_append_text(&out, value.raw);
+    }
+    buffer_append_string(&out, out.len == 0 ? "{}" : "}");
+    copy = arena_alloc(arena, sizeof(*copy));
+    *copy = *event;
+    copy->metadata = arena_copy(arena, buffer_text(&out));
+    buffer_free(&scratch);
+    buffer_free(&out);
+    return saga_correlation_inherit(copy, chain, arena);
+}
+
 /* A duplicate for a completed saga must not cost a query. */
 static bool may_accept(const struct saga_steps *steps, struct text type)
 {

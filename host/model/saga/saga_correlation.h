@@ -25,4 +25,9 @@ const struct message *saga_correlation_inherit(const struct message *reply,
                                                struct text chain,
                                                struct arena *arena);
 
+/** Like saga_correlation_inherit, but also replaces the event's own id. */
+const struct message *saga_correlation_impose(const struct message *event,
+                                              struct text chain,
+                                              struct arena *arena);
+
 #endif

@@ -302,43 +302,66 @@ static const struct db_column columns[COLUMN_COUNT] = {
     {"failure_reason", DB_TEXT, DB_SET},
 };
 
+static void fill(const char *saga_type, const struct change *c,
+                 struct db_value *v)
+{
+    v[0] = db_string(saga_type);
+    v[1] = db_text_value(c->of.saga_id);
+    v[2] = db_text_value(c->set.name);
+    v[3] = db_uuid(c->id);
+    v[4] = db_uuid(c->of.instance);
+    v[5] = db_timestamp(c->due_at);
+    v[6] = db_timestamp(c->due_at);
+    v[7] = db_text_value(c->set.payload);
+    v[8] = db_text_value(c->set.metadata);
+    v[9] = db_integer(c->of.partition);
+    v[10] = db_string(deadline_status_word(DEADLINE_PENDING));
+    v[11] = db_integer(0);
+    v[12] = db_null();
+}
+
+static const struct db_table *table_of(const struct names *names,
+                                       struct arena *arena)
+{
+    struct db_table *table = arena_alloc(arena, sizeof(*table));
+
+    *table = (struct db_table){names->table[TABLE_SAGA_DEADLINES], columns,
+                               COLUMN_COUNT, DB_HOST};
+    return table;
+}
+
+enum status saga_deadlines_put(const struct saga_deadlines_options *options,
+                               const struct saga_deadline_of *of,
+                               const struct saga_deadline_set *set,
+                               struct arena *arena, struct diag *diag)
+{
+    struct db_value *values = arena_alloc(arena,
+                                          COLUMN_COUNT * sizeof(*values));
+
+    fill(options->saga_type,
+         &(struct change){CHANGE_SET, *set->id, *of, *set, set->at_us}, values);
+    return db_queue_bulk(options->db, DB_UPSERT,
+                         table_of(options->names, arena), values, 1, -1, diag);
+}
+
 static enum status queue_set(struct saga_deadlines *d, struct db *db,
                              const struct folded *folded, struct diag *diag)
 {
-    const struct saga_deadlines_options *options = &d->options;
-    struct db_table *table = arena_alloc(&d->arena, sizeof(*table));
     struct db_value *values = arena_alloc(
         &d->arena, folded->nset * COLUMN_COUNT * sizeof(*values));
 
-    *table = (struct db_table){
-        .name = options->names->table[TABLE_SAGA_DEADLINES],
-        .columns = columns,
-        .ncolumns = COLUMN_COUNT,
-        .origin = DB_HOST,
-    };
     /* folding reversed the order, but ids must rise in the order the deadlines
      * were set */
     for (size_t i = folded->nset; i-- > 0;) {
         const struct change *c = folded->set[i];
-        struct db_value *v = values + (folded->nset - 1 - i) * COLUMN_COUNT;
 
-        v[0] = db_string(options->saga_type);
-        v[1] = db_text_value(c->of.saga_id);
-        v[2] = db_text_value(c->set.name);
-        v[3] = db_uuid(c->id);
-        v[4] = db_uuid(c->of.instance);
-        v[5] = db_timestamp(c->due_at);
-        v[6] = db_timestamp(c->due_at);
-        v[7] = db_text_value(c->set.payload);
-        v[8] = db_text_value(c->set.metadata);
-        v[9] = db_integer(c->of.partition);
-        v[10] = db_string(deadline_status_word(DEADLINE_PENDING));
-        v[11] = db_integer(0);
-        v[12] = db_null();
+        fill(d->options.saga_type, c,
+             values + (folded->nset - 1 - i) * COLUMN_COUNT);
         if (c->due_at < d->earliest)
             d->earliest = c->due_at;
     }
-    return db_queue_bulk(db, DB_UPSERT, table, values, folded->nset, -1, diag);
+    return db_queue_bulk(db, DB_UPSERT, table_of(d->options.names, &d->arena),
+                         values, folded->nset, -1, diag);
 }
 
 static enum status queue_fired(struct db *db, const struct folded *folded,

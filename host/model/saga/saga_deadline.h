@@ -15,6 +15,7 @@
 #ifndef HOST_MODEL_SAGA_SAGA_DEADLINE_H
 #define HOST_MODEL_SAGA_SAGA_DEADLINE_H
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/uuid.h"
@@ -102,6 +103,14 @@ enum status saga_deadlines_send(struct saga_deadlines *deadlines, struct db *db,
 /** Returns the earliest due time that was set since this function was last
  * called, even by batches that did not commit, or INT64_MAX if none was set. */
 int64_t saga_deadlines_earliest(struct saga_deadlines *deadlines);
+
+/** Queues one deadline, with its id and an absolute time, in a transaction
+ * outside a batch. Its texts are borrowed until the queue is sent. */
+enum status saga_deadlines_put(const struct saga_deadlines_options *options,
+                               const struct saga_deadline_of *of,
+                               const struct saga_deadline_set *set,
+                               struct arena *arena,
+                               struct diag *diag) MUST_CHECK;
 
 /**
  * Queues the deletion of all deadlines of some sagas. Use it in a transaction

@@ -1,13 +1,15 @@
 #include "model/saga/saga_flow.h"
 
 #include "base/json.h"
-#include "base/json_member.h"
 #include "model/saga/saga_alert.h"
 #include "model/saga/saga_correlation.h"
 #include "model/saga/saga_fresh.h"
-#include "model/saga/saga_local.h"
+#include "model/saga/saga_history.h"
 #include "model/saga/saga_note.h"
-#include "sql_statements.h"
+#include "model/saga/saga_round.h"
+#include "model/saga/saga_rows.h"
+#include "model/saga/saga_send.h"
+#include "model/saga/saga_wait.h"
 
 /* State of the current unit of work. */
 struct flow {
@@ -22,6 +24,7 @@ struct flow {
     struct saga_steps_turn turn;
     size_t awaited; /* the forward step at which the unit began */
     size_t sent;    /* number of turn.sends already sent */
+    bool hurries;   /* an operator has asked for the resend */
 };
 
 static struct saga_slot *slot_of(const struct flow *f)
@@ -34,105 +37,18 @@ static const struct declaration *declaration_of(const struct flow *f)
     return f->batch->options.declaration;
 }
 
-/* --- the steps of an instance --------------------------------------------- */
+/* --- carrying out a turn -------------------------------------------------- */
 
-static struct saga_steps *make_steps(struct saga_batch *b,
-                                     const struct saga_slot *slot)
-{
-    const struct declaration *d = b->options.declaration;
-    struct saga_steps *steps = arena_alloc_zero(&b->arena, sizeof(*steps));
-
-    *steps = (struct saga_steps){
-        .rules = d->steps,
-        .nrules = d->nsteps,
-        .retry = d->policy.retry,
-        .instance = slot->row.id,
-        .space = saga_instance_id_space(
-            &slot->row, &b->options.effects.typed.installation->id),
-        .has_suspended = b->has_suspended,
-        .arena = &b->arena,
-    };
-    if (d->restarts) {
-        struct uuid *lineage = arena_alloc(&b->arena, sizeof(*lineage));
-
-        *lineage = saga_instance_lineage(&slot->row);
-        steps->lineage = lineage;
-    }
-    return steps;
-}
-
-/* Works on a copy of the steps, so that a failed unit leaves them unchanged. */
 static void begin(struct flow *f)
 {
-    const struct saga_slot *slot = slot_of(f);
-    struct saga_batch *b = f->batch;
-    const struct saga_steps *before = slot->steps;
-    const struct saga_step_row *row = before != NULL
-                                          ? saga_steps_awaited(before)
-                                          : NULL;
+    const struct saga_step_row *row;
 
-    f->awaited = row != NULL && !saga_steps_compensate(before) ? row->step
-                                                               : SAGA_STEP_GONE;
-    f->steps = make_steps(b, slot);
-    f->steps->ended = slot->completed;
-    f->steps->now = clock_now(b->options.clock);
-    for (size_t i = 0; before != NULL && i < before->nrows; i++) {
-        f->steps->rows = arena_grow(&b->arena, f->steps->rows, i,
-                                    sizeof(*f->steps->rows));
-        f->steps->rows[i] = before->rows[i];
-        f->steps->nrows++;
-    }
+    f->steps = saga_history_copy(f->batch, slot_of(f));
+    row = saga_steps_awaited(f->steps);
+    f->awaited = row != NULL && saga_rows_awaits_reply(row) ? row->step
+                                                            : SAGA_STEP_GONE;
+    f->sent = 0;
 }
-
-enum status saga_flow_load(struct saga_batch *b, struct db *db,
-                           struct diag *diag)
-{
-    struct saga_step_owner *owners;
-    size_t count = 0;
-
-    if (b->options.declaration->nsteps == 0)
-        return STATUS_OK;
-    owners = arena_alloc(&b->arena, b->nslots * sizeof(*owners) + 1);
-    for (size_t i = 0; i < b->nslots; i++) {
-        struct saga_slot *slot = &b->slots[i];
-
-        if (!slot->present)
-            continue;
-        slot->steps = make_steps(b, slot);
-        owners[count++] = (struct saga_step_owner){slot->row.saga_id,
-                                                   slot->steps, &slot->chain};
-    }
-    return saga_step_store_load(&b->steps, db, owners, count, &b->arena, diag);
-}
-
-enum status saga_flow_save(struct saga_batch *b, struct db *db, int64_t tag,
-                           struct diag *diag)
-{
-    struct saga_step_owner *owners;
-    size_t count = 0;
-
-    if (b->options.declaration->nsteps == 0)
-        return STATUS_OK;
-    owners = arena_alloc(&b->arena, b->nslots * sizeof(*owners) + 1);
-    for (size_t i = 0; i < b->nslots; i++) {
-        const struct saga_slot *slot = &b->slots[i];
-        enum status status;
-
-        saga_alerts_log(b, slot);
-        if (!slot->dirty || slot->steps == NULL)
-            continue;
-        status = saga_fresh_withdraw(db, slot->steps, tag, diag);
-        if (status != STATUS_OK)
-            return status;
-        owners[count++] = (struct saga_step_owner){slot->row.saga_id,
-                                                   slot->steps, NULL};
-    }
-    return saga_step_store_save(&b->steps, db, owners, count, b->options.ids,
-                                clock_now(b->options.clock), tag, &b->arena,
-                                diag);
-}
-
-/* --- carrying out a turn -------------------------------------------------- */
 
 static enum status call_script(struct flow *f, struct handler_saga *saga,
                                struct failure *failure, struct diag *diag)
@@ -147,86 +63,26 @@ static enum status call_script(struct flow *f, struct handler_saga *saga,
     return saga_batch_call(f->batch, f->slot, f->call, saga, failure, diag);
 }
 
-/* Appends the step's fields to the common outbox metadata. */
-static struct text add_metadata(struct arena *arena, struct text metadata,
-                                const struct saga_step_row *row,
-                                bool compensation)
-{
-    struct buffer out = BUFFER_EMPTY;
-    bool first = metadata.len <= 2;
-    struct text kept;
-
-    buffer_append_text(&out,
-                       metadata.len < 2
-                           ? TEXT_LITERAL("{")
-                           : (struct text){metadata.data, metadata.len - 1});
-    json_member_text(&out, &first, "step", row->name);
-    json_member_string(&out, &first, "kind",
-                       compensation ? "compensation" : "command");
-    json_member_int64(&out, &first, "round", row->round);
-    buffer_append_char(&out, '}');
-    kept = arena_copy(arena, buffer_text(&out));
-    buffer_free(&out);
-    return kept;
-}
-
-static enum status publish(struct flow *f, const struct saga_steps_send *send,
-                           struct text payload, struct failure *failure,
+/* A local command is always the last of its turn, and its outcome may begin a
+ * new turn. */
+static enum status deliver(struct flow *f, struct saga_steps_send what,
+                           struct text message, struct failure *failure,
                            struct diag *diag)
 {
-    const struct saga_step_row *row = &f->steps->rows[send->row];
-    const struct saga_step_message *message = saga_steps_message(f->steps,
-                                                                 send);
-    struct outgoing_saga saga = {declaration_of(f)->name,
-                                 slot_of(f)->row.saga_id};
-    struct outgoing outgoing = {
-        .route = message->to,
-        .type = message->command,
-        .payload = payload,
-        .event_id = send->compensation ? row->compensation_id : row->command_id,
-        .own_id = true,
-        .again = send->again,
-        .resend = (send->compensation ? row->compensation_sends : row->sends) -
-                  1,
-        .compensates = send->compensation,
-        .command_id = row->command_id,
-        .ordering_key = saga.id,
-    };
-    enum status status;
+    struct saga_send send = {.batch = f->batch,
+                             .slot = slot_of(f),
+                             .cause = f->call->message,
+                             .what = what,
+                             .message = message,
+                             .hurries = f->hurries};
+    const enum status status = saga_send(&send, failure, diag);
 
-    outgoing_trace(&outgoing, f->call->message, &saga, &f->batch->arena);
-    outgoing.metadata = add_metadata(&f->batch->arena, outgoing.metadata, row,
-                                     send->compensation);
-    status = effects_publish(f->batch->effects, &outgoing, diag);
-    if (status != STATUS_LIMIT && status != STATUS_INVALID)
+    if (status != STATUS_OK ||
+        saga_steps_message(f->steps, &what)->aggregate.data == NULL)
         return status;
-    failure_set(failure, false, "publish", "the message of step '%.*s': %s",
-                TEXT_ARGS(row->name), diag->message);
-    return STATUS_FAILED;
-}
-
-/* Runs a command on a local aggregate. Such a command is always the last of its
- * turn, and its outcome may begin a new turn. */
-static enum status run_local(struct flow *f, const struct saga_steps_send *send,
-                             struct text request, struct failure *failure,
-                             struct diag *diag)
-{
-    struct arena *arena = &f->batch->arena;
-    const struct outgoing_saga saga = {declaration_of(f)->name,
-                                       slot_of(f)->row.saga_id};
-    struct text metadata = add_metadata(
-        arena, outgoing_chain(f->call->message, &saga, arena),
-        &f->steps->rows[send->row], send->compensation);
-    struct text rejection;
-    enum status status = saga_local_run(
-        f->batch, saga_steps_message(f->steps, send), request, f->call->message,
-        metadata, &rejection, failure, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    if (!send->again) /* a successful retry makes its alerts obsolete */
+    if (!what.again) /* a successful retry makes its alerts obsolete */
         saga_alerts_keep(f->batch, slot_of(f), &f->turn);
-    if (saga_steps_decided(f->steps, rejection, &f->turn))
+    if (saga_steps_decided(f->steps, send.rejection, &f->turn))
         f->sent = 0;
     return STATUS_OK;
 }
@@ -251,88 +107,37 @@ static enum status send(struct flow *f, const struct saga_steps_send *send,
     if (f->of_deadline && !send->again && !f->order.event_lost)
         f->origin = TEXT_LITERAL("");
     f->order.event_lost = false;
-    if (row->deadline_at != 0) /* keep the message for a resend */
+    /* Keep the message for a resend. That of a call is kept in its round, where
+     * a host of 0.6.0 cannot publish it. */
+    if (saga_steps_message(f->steps, send)->listener.data != NULL)
+        row->message = TEXT_NONE;
+    else if (row->deadline_at != 0)
         row->message = saga.message;
-    if (saga_steps_message(f->steps, send)->aggregate.data != NULL)
-        return run_local(f, send, saga.message, failure, diag);
-    return publish(f, send, saga.message, failure, diag);
+    return deliver(f, *send, saga.message, failure, diag);
 }
 
-static void write_step(struct buffer *out, struct text name)
+static struct saga_wait wait_of(const struct flow *f)
 {
-    buffer_append_string(out, "{\"step\":");
-    json_write_string(out, name);
-}
-
-/* The payload that the list of deadlines shows for an awaited step. */
-static struct text write_awaited(struct arena *arena,
-                                 const struct saga_step_row *row)
-{
-    struct buffer out = BUFFER_EMPTY;
-    struct text kept;
-
-    write_step(&out, row->name);
-    buffer_printf(&out, ",\"round\":%d,\"state\":\"%s\"}", row->round,
-                  saga_step_state_word(row->state));
-    kept = arena_copy(arena, buffer_text(&out));
-    buffer_free(&out);
-    return kept;
-}
-
-static struct saga_deadline_of deadline_of(const struct flow *f)
-{
-    const struct saga_slot *slot = slot_of(f);
-
-    return (struct saga_deadline_of){
-        .saga_id = slot->row.saga_id,
-        .instance = slot->row.id,
-        .partition = slot->partition,
-    };
-}
-
-static enum status set_deadline(struct flow *f, bool relative, int64_t at_us,
-                                struct diag *diag)
-{
-    const struct saga_deadline_of of = deadline_of(f);
-    const struct outgoing_saga saga = {declaration_of(f)->name, of.saga_id};
-    struct saga_step_row *row = saga_steps_awaited(f->steps);
-    const struct uuid id = saga_batch_deadline_id(
-        f->batch, TEXT_LITERAL(SAGA_FLOW_DEADLINE));
-    const struct saga_deadline_set set = {
-        .id = &id,
-        .name = TEXT_LITERAL(SAGA_FLOW_DEADLINE),
-        .relative = relative,
-        .at_us = at_us,
-        .payload = write_awaited(&f->batch->arena, row),
-        .metadata = saga_fresh_keep_origin(
-            &f->batch->arena,
-            outgoing_chain(f->call->message, &saga, &f->batch->arena),
-            f->of_deadline ? f->origin : TEXT_NONE),
-    };
-
-    row->changed = true;
-    slot_of(f)->chain = set.metadata;
-    return saga_deadlines_set(f->batch->deadlines, &of, &set, &row->deadline_at,
-                              diag);
+    return (struct saga_wait){f->batch, slot_of(f), f->call->message,
+                              f->of_deadline ? f->origin : TEXT_NONE};
 }
 
 static enum status move_deadline(struct flow *f, struct diag *diag)
 {
-    const struct saga_deadline_of of = deadline_of(f);
+    const struct saga_wait wait = wait_of(f);
 
     if (!f->turn.deadline_changed)
         return STATUS_OK;
     if (f->turn.deadline_at != 0)
-        return set_deadline(f, true, f->turn.wait_us, diag);
-    saga_deadlines_cancel(f->batch->deadlines, &of,
-                          TEXT_LITERAL(SAGA_FLOW_DEADLINE));
+        return saga_wait_set(&wait, true, f->turn.wait_us, diag);
+    saga_wait_cancel(&wait);
     return STATUS_OK;
 }
 
 static enum status end(struct flow *f, struct failure *failure,
                        struct diag *diag)
 {
-    const struct saga_deadline_of of = deadline_of(f);
+    const struct saga_wait wait = wait_of(f);
     struct handler_saga saga = {
         .function = HANDLER_SAGA_END,
         .outcome = f->turn.end == SAGA_STEPS_COMPLETED ? "Completed"
@@ -347,8 +152,8 @@ static enum status end(struct flow *f, struct failure *failure,
         return STATUS_FAILED;
     if (declaration_of(f)->reports_end)
         status = call_script(f, &saga, failure, diag);
-    slot_of(f)->completed = true;
-    saga_deadlines_clear(f->batch->deadlines, &of);
+    slot_of(f)->completed = f->steps->ended = true;
+    saga_wait_clear(&wait);
     return status;
 }
 
@@ -367,6 +172,7 @@ static enum status ask(struct flow *f, struct failure *failure,
 static enum status carry_out(struct flow *f, struct failure *failure,
                              struct diag *diag)
 {
+    struct saga_wait wait;
     enum status status = STATUS_OK;
 
     slot_of(f)->dirty = true;
@@ -380,7 +186,10 @@ static enum status carry_out(struct flow *f, struct failure *failure,
     if (status != STATUS_OK)
         return status;
     saga_alerts_keep(f->batch, slot_of(f), &f->turn);
-    return end(f, failure, diag);
+    status = end(f, failure, diag);
+    saga_round_close_others(f->steps);
+    wait = wait_of(f);
+    return status == STATUS_OK ? saga_wait_for_calls(&wait, diag) : status;
 }
 
 /* Calls a handler of the event, and then carries out the turn. */
@@ -403,6 +212,23 @@ static bool cancels(const struct declaration *d, struct text type)
     return false;
 }
 
+/* The compensations continue the saga's chain, even if the event has its own.
+ */
+static enum status cancel_by_event(struct flow *f, struct failure *failure,
+                                   struct diag *diag)
+{
+    struct handler_saga saga = {.function = HANDLER_SAGA_EVENT};
+    const struct text chain = slot_of(f)->chain;
+    enum status status;
+
+    f->call->message = saga_correlation_inherit(f->call->message, chain,
+                                                &f->batch->arena);
+    status = call_script(f, &saga, failure, diag);
+    f->call->message = saga_correlation_impose(f->call->message, chain,
+                                               &f->batch->arena);
+    return status == STATUS_OK ? carry_out(f, failure, diag) : status;
+}
+
 static enum status cancel(struct flow *f, struct text by,
                           struct failure *failure, struct diag *diag)
 {
@@ -414,7 +240,7 @@ static enum status cancel(struct flow *f, struct text by,
         return handle(f, HANDLER_SAGA_REFUSED, failure, diag);
     }
     return f->of_deadline ? carry_out(f, failure, diag)
-                          : handle(f, HANDLER_SAGA_EVENT, failure, diag);
+                          : cancel_by_event(f, failure, diag);
 }
 
 /* --- events --------------------------------------------------------------- */
@@ -454,6 +280,7 @@ enum status saga_flow_event(struct saga_batch *b, size_t slot,
     bool answers = saga_steps_of_type(d->steps, d->nsteps, type) !=
                    SAGA_STEP_GONE;
     struct flow f = {.batch = b, .slot = slot, .call = call, .part = *part};
+    enum status status = STATUS_OK;
 
     if (cancels(d, type)) {
         begin(&f);
@@ -467,13 +294,49 @@ enum status saga_flow_event(struct saga_batch *b, size_t slot,
     if (begins)
         saga_steps_start(f.steps, &f.turn);
     else if (answers)
+        status = saga_fresh_note_spare(b->options.db, f.steps, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (!begins && answers)
         take_reply(&f, type);
     if (answers && !f.turn.taken)
         return f.turn.noted ? carry_out(&f, failure, diag) : STATUS_OK;
     return handle(&f, HANDLER_SAGA_EVENT, failure, diag);
 }
 
+/* --- the outcomes of calls ------------------------------------------------ */
+
+/* Takes every stored outcome, and then sends a compensation that has waited for
+ * an attempt. */
+static enum status take_outcomes(struct flow *f, struct failure *failure,
+                                 struct diag *diag)
+{
+    enum status status = STATUS_OK;
+    struct saga_round *round;
+
+    while (status == STATUS_OK &&
+           (round = saga_round_next_answer(f->steps)) != NULL) {
+        const struct text step = round->step;
+
+        saga_steps_answer(f->steps, round, &f->turn);
+        if (f->turn.ignored != NULL)
+            saga_note_ignored(f->batch, f->call, step, f->turn.ignored);
+        status = carry_out(f, failure, diag);
+        begin(f);
+    }
+    if (status != STATUS_OK || !saga_rows_is_held(saga_steps_awaited(f->steps)))
+        return status;
+    saga_steps_release(f->steps, &f->turn);
+    return carry_out(f, failure, diag);
+}
+
 /* --- repairs -------------------------------------------------------------- */
+
+static bool orders(const struct flow *f, struct text order, const char *what)
+{
+    return text_equal(outgoing_member(&f->batch->arena, order, "operator"),
+                      text_of(what));
+}
 
 /* Makes the call's message the flow's event. If the message is split, the last
  * part that can move the saga has led to the awaited message. */
@@ -534,13 +397,15 @@ static enum status refresh(struct flow *f, bool force, struct failure *failure,
 
     if (status != STATUS_OK)
         return status;
-    if (!former.undelivered && !force) {
+    if (former.may_have_run && !force) {
         failure_set(failure, true, "error", SAGA_FRESH_NEEDS_FORCE,
                     TEXT_ARGS(row->name), TEXT_ARGS(slot_of(f)->row.saga_id));
         return STATUS_FAILED;
     }
     status = recall_event(f, &former, &page, failure, diag);
     if (status == STATUS_OK) {
+        if (force && former.in_outbox && !row->has_compensation_id)
+            saga_round_mark_sent(f->steps, row);
         saga_steps_refresh(f->steps, &f->turn);
         status = carry_out(f, failure, diag);
     }
@@ -557,7 +422,7 @@ static enum status confirm_with(struct flow *f, struct text payload,
                                                                   row);
     struct message *reply = arena_alloc(&f->batch->arena, sizeof(*reply));
 
-    if (awaited->nsucceeds == 0) {
+    if (awaited == NULL || awaited->nsucceeds == 0 || payload.data == NULL) {
         failure_set(failure, true, "error", SAGA_FLOW_NO_REPLY,
                     TEXT_ARGS(row->name));
         return STATUS_FAILED;
@@ -574,6 +439,21 @@ static enum status confirm_with(struct flow *f, struct text payload,
     return handle(f, HANDLER_SAGA_EVENT, failure, diag);
 }
 
+/* The payload is the call's result, unless a real one is stored. */
+static enum status confirm_call(struct flow *f, struct saga_round *round,
+                                struct text payload, struct failure *failure,
+                                struct diag *diag)
+{
+    if (payload.data != NULL && round->outcome != SAGA_ROUND_SUCCESS) {
+        round->state = SAGA_ROUND_CLOSED;
+        round->outcome = SAGA_ROUND_SUCCESS;
+        round->result = arena_copy(&f->batch->arena, payload);
+        round->changed = true;
+    }
+    saga_steps_confirm(f->steps, round->step, &f->turn);
+    return carry_out(f, failure, diag);
+}
+
 static enum status repair(struct flow *f, struct text order,
                           struct failure *failure, struct diag *diag)
 {
@@ -582,6 +462,7 @@ static enum status repair(struct flow *f, struct text order,
     struct buffer scratch = BUFFER_EMPTY;
     struct text key, payload = TEXT_NONE;
     struct json_value value;
+    struct saga_round *round;
     struct uuid id;
     bool force = false;
 
@@ -597,8 +478,12 @@ static enum status repair(struct flow *f, struct text order,
     }
     buffer_free(&scratch);
     f->order.deadline = f->call->message;
-    return payload.data != NULL ? confirm_with(f, payload, failure, diag)
-                                : refresh(f, force, failure, diag);
+    if (!orders(f, order, "confirm"))
+        return refresh(f, force, failure, diag);
+    round = saga_round_find(f->steps, &id);
+    return saga_round_is_call(round)
+               ? confirm_call(f, round, payload, failure, diag)
+               : confirm_with(f, payload, failure, diag);
 }
 
 /* --- deadlines ------------------------------------------------------------ */
@@ -615,10 +500,39 @@ static void time_out(struct flow *f)
     saga_steps_overdue(f->steps, &f->turn);
 }
 
+/* The row of the fired deadline is deleted, so it is set again if a reply is
+ * still awaited. */
+static enum status keep_waiting(struct flow *f, struct diag *diag)
+{
+    const struct saga_step_row *row = saga_steps_awaited(f->steps);
+    const struct saga_wait wait = wait_of(f);
+
+    if (row == NULL)
+        return STATUS_OK;
+    slot_of(f)->dirty = true;
+    slot_of(f)->steps = f->steps;
+    return saga_wait_set(&wait, false, row->deadline_at, diag);
+}
+
+/* A stored outcome wins. If it does not end the wait, the timeout is due again.
+ */
+static enum status take_before_timeout(struct flow *f, struct failure *failure,
+                                       struct diag *diag)
+{
+    const enum status status = take_outcomes(f, failure, diag);
+
+    if (status != STATUS_OK ||
+        saga_deadlines_changed(f->batch->deadlines, f->call->key,
+                               TEXT_LITERAL(SAGA_FLOW_DEADLINE)))
+        return status;
+    return keep_waiting(f, diag);
+}
+
 bool saga_flow_owns(struct text name)
 {
     return text_equal(name, TEXT_LITERAL(SAGA_FLOW_DEADLINE)) ||
            text_equal(name, TEXT_LITERAL(SAGA_FLOW_CANCEL)) ||
+           text_equal(name, TEXT_LITERAL(SAGA_ROUND_CALL)) ||
            text_equal(name, TEXT_LITERAL(SAGA_FLOW_REPAIR));
 }
 
@@ -635,7 +549,8 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     };
     const struct text name = call->message->type;
     const bool repairs = text_equal(name, TEXT_LITERAL(SAGA_FLOW_REPAIR));
-    struct text what = outgoing_member(&b->arena, order, "operator");
+    const bool wakes = text_equal(name, TEXT_LITERAL(SAGA_ROUND_CALL));
+    const bool confirms = orders(&f, order, "confirm");
     const struct saga_step_row *row;
 
     call->key = slot_of(&f)->row.saga_id;
@@ -644,7 +559,7 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
         return cancel(&f, SAGA_STEPS_OPERATOR, failure, diag);
     row = saga_steps_awaited(f.steps);
     if (row != NULL && row->step == SAGA_STEP_GONE &&
-        (repairs || !text_equal(what, TEXT_LITERAL("confirm")))) {
+        (!confirms || (repairs && row->message.data != NULL))) {
         failure_set(failure, false, "held",
                     "only later scripts declare the step '" TEXT_FORMAT
                     "'; deploy them again",
@@ -654,38 +569,21 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     }
     if (repairs)
         return repair(&f, order, failure, diag);
-    if (text_equal(what, TEXT_LITERAL("retry")))
+    if (wakes) {
+        f.origin = saga_fresh_origin(&b->arena, slot_of(&f)->chain);
+        return take_outcomes(&f, failure, diag);
+    }
+    f.hurries = orders(&f, order, "retry");
+    if (f.hurries)
         saga_steps_retry(f.steps, &f.turn);
-    else if (text_equal(what, TEXT_LITERAL("confirm")))
+    else if (confirms)
         saga_steps_confirm(f.steps, outgoing_member(&b->arena, order, "step"),
                            &f.turn);
+    else if (saga_round_next_answer(f.steps) != NULL)
+        return take_before_timeout(&f, failure, diag);
     else
         time_out(&f);
     if (f.turn.taken)
         return carry_out(&f, failure, diag);
-    row = saga_steps_awaited(f.steps);
-    if (row == NULL)
-        return STATUS_OK;
-    /* The row of the fired deadline is deleted, but a reply is still awaited,
-     * so set the deadline again. */
-    slot_of(&f)->dirty = true;
-    slot_of(&f)->steps = f.steps;
-    return set_deadline(&f, false, row->deadline_at, diag);
-}
-
-enum status saga_flow_stop_timeouts(struct db *db, const char *saga_type,
-                                    struct text step, const char *reason,
-                                    struct diag *diag)
-{
-    struct buffer start = BUFFER_EMPTY;
-    enum status status;
-
-    write_step(&start, step);
-    status = db_execute(db,
-                        SQL(SAGA_STEP_TIMEOUTS_STOP, db_string(saga_type),
-                            db_text_value(buffer_text(&start)),
-                            db_string(reason), db_string("\"SENT\"}")),
-                        NULL, diag);
-    buffer_free(&start);
-    return status;
+    return keep_waiting(&f, diag);
 }

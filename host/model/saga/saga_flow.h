@@ -17,7 +17,7 @@
  * replace the order, and a host of 0.5.0 would take it for a timeout. Under
  * these names, that host finds no handler and changes nothing. */
 #define SAGA_FLOW_CANCEL DEADLINE_OF_HOST "cancel"
-/* A fresh retry, or a confirmation with a payload. */
+/* A fresh retry, or a confirmation of a call or with a payload. */
 #define SAGA_FLOW_REPAIR DEADLINE_OF_HOST "repair"
 
 /** Takes the step's name. */
@@ -26,13 +26,6 @@
 
 /** Whether saga_flow_deadline handles the deadlines with this name. */
 bool saga_flow_owns(struct text name);
-
-/** Reads the steps of the batch's instances, which must be loaded. */
-enum status saga_flow_load(struct saga_batch *batch, struct db *db,
-                           struct diag *diag) MUST_CHECK;
-/** Queues the changed steps and logs their warnings. */
-enum status saga_flow_save(struct saga_batch *batch, struct db *db, int64_t tag,
-                           struct diag *diag) MUST_CHECK;
 
 /**
  * A unit of work: applies one part of an event to an existing saga, or starts
@@ -46,18 +39,12 @@ enum status saga_flow_event(struct saga_batch *batch, size_t slot,
                             struct diag *diag) MUST_CHECK;
 
 /**
- * A unit of work: handles an existing saga's step timeout or an operator's
- * order. `order` is the deadline's payload.
+ * A unit of work: handles an existing saga's step timeout, the outcomes of its
+ * calls, or an operator's order. `order` is the deadline's payload.
  */
 enum status saga_flow_deadline(struct saga_batch *batch, size_t slot,
                                struct handler_call *call, struct text order,
                                struct failure *failure,
                                struct diag *diag) MUST_CHECK;
-
-/** Turns the timeouts of a step's commands into dead letters, in the caller's
- * transaction. A reply still replaces such a deadline. */
-enum status saga_flow_stop_timeouts(struct db *db, const char *saga_type,
-                                    struct text step, const char *reason,
-                                    struct diag *diag) MUST_CHECK;
 
 #endif

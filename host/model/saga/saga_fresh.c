@@ -1,29 +1,40 @@
 #include "model/saga/saga_fresh.h"
 
 #include "base/json_member.h"
+#include "model/saga/saga_round.h"
 #include "sql_statements.h"
 #include "store/topic/topic_lookup.h"
 
 #define ORIGIN "built_from"
 
-static bool is_local(const struct saga_steps *steps,
-                     const struct saga_step_row *row)
+/* The first column of saga_step_staged. */
+enum staged { STAGED_GONE, STAGED_UNSENT, STAGED_RESENDING };
+
+static bool is_published(const struct saga_steps *steps,
+                         const struct saga_step_row *row)
 {
     const struct saga_step_message *message = saga_steps_declared(steps, row);
 
-    return message != NULL && message->aggregate.data != NULL;
+    return !saga_round_is_call(
+               saga_round_find(steps, saga_step_message_id(row))) &&
+           (message == NULL || message->aggregate.data == NULL);
 }
+
+struct reading {
+    struct saga_fresh_former *former;
+    enum staged staged;
+};
 
 static enum status take_former(void *arg, struct db_rows *row,
                                struct diag *diag)
 {
-    struct saga_fresh_former *former = arg;
+    struct reading *r = arg;
 
     (void)diag;
-    former->undelivered = db_get_int64(row, 0) == 1;
-    former->has_cause = !db_is_null(row, 1);
-    if (former->has_cause)
-        former->cause = db_get_uuid(row, 1);
+    r->staged = (enum staged)db_get_int64(row, 0);
+    r->former->has_cause = !db_is_null(row, 1);
+    if (r->former->has_cause)
+        r->former->cause = db_get_uuid(row, 1);
     return STATUS_OK;
 }
 
@@ -32,18 +43,43 @@ enum status saga_fresh_inspect(struct db *db, const struct saga_steps *steps,
                                struct diag *diag)
 {
     const struct saga_step_row *row = saga_steps_awaited(steps);
-    const struct db_value id = db_uuid(*saga_step_message_id(row));
+    const struct uuid *id = saga_step_message_id(row);
+    const struct saga_round *round = saga_round_find(steps, id);
+    const int sends = row->has_compensation_id ? row->compensation_sends
+                                               : row->sends;
+    struct reading reading = {former, STAGED_GONE};
     enum status status;
 
     /* A local command that is still awaited was rejected. */
-    *former = (struct saga_fresh_former){.undelivered = is_local(steps, row)};
-    if (former->undelivered)
+    *former = (struct saga_fresh_former){
+        .may_have_run = saga_round_is_call(round) && round->unanswered > 0};
+    if (sends == 0 || !is_published(steps, row))
         return STATUS_OK;
-    status = db_rows_each(db, SQL(SAGA_STEP_STAGED, id), take_former, former,
-                          diag);
+    status = db_rows_each(db, SQL(SAGA_STEP_STAGED, db_uuid(*id)), take_former,
+                          &reading, diag);
+    /* A retriable step keeps the reason of a failure until its next send. */
+    former->in_outbox = row->state != SAGA_STEP_OVERDUE ||
+                        row->reason.data == NULL ||
+                        reading.staged != STAGED_GONE;
     /* A resend erases the traces of earlier attempts. */
-    if ((row->has_compensation_id ? row->compensation_sends : row->sends) > 1)
-        former->undelivered = false;
+    former->may_have_run = former->in_outbox &&
+                           (reading.staged != STAGED_UNSENT || sends > 1);
+    return status;
+}
+
+enum status saga_fresh_note_spare(struct db *db, struct saga_steps *steps,
+                                  struct diag *diag)
+{
+    const struct saga_step_row *row = saga_steps_awaited(steps);
+    struct saga_fresh_former former;
+    enum status status;
+
+    if (!steps->keeps_rounds || row == NULL || row->round == 1 ||
+        row->has_compensation_id)
+        return STATUS_OK;
+    status = saga_fresh_inspect(db, steps, &former, diag);
+    if (status == STATUS_OK && former.in_outbox && former.may_have_run)
+        saga_round_mark_sent(steps, row);
     return status;
 }
 
@@ -56,7 +92,7 @@ enum status saga_fresh_withdraw(struct db *db, const struct saga_steps *steps,
         const struct saga_step_row *row = &steps->rows[i];
 
         if (row->state == SAGA_STEP_REPLACED && row->changed &&
-            !is_local(steps, row))
+            is_published(steps, row))
             status = db_queue(
                 db,
                 SQL(SAGA_STEP_WITHDRAW, db_uuid(*saga_step_message_id(row))),

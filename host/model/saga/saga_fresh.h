@@ -14,7 +14,10 @@
     "the receiver may execute both messages; use --force to accept that"
 
 struct saga_fresh_former {
-    bool undelivered; /* certainly */
+    bool may_have_run;
+    /* It was published, and no failure reply has ended it. Only then can the
+     * host be unaware of a delivery. */
+    bool in_outbox;
     bool has_cause;
     struct uuid cause;
 };
@@ -23,6 +26,11 @@ struct saga_fresh_former {
 enum status saga_fresh_inspect(struct db *db, const struct saga_steps *steps,
                                struct saga_fresh_former *former,
                                struct diag *diag) MUST_CHECK;
+
+/** Call it before a reply is taken. The reply to a replaced command makes the
+ * awaited one a spare, so this records whether that may have run. */
+enum status saga_fresh_note_spare(struct db *db, struct saga_steps *steps,
+                                  struct diag *diag) MUST_CHECK;
 
 /** Queues the withdrawal of the messages that this batch has replaced. */
 enum status saga_fresh_withdraw(struct db *db, const struct saga_steps *steps,

@@ -1,6 +1,7 @@
 #include "model/saga/saga_restart.h"
 
 #include "model/saga/saga_delete.h"
+#include "model/saga/saga_round_store.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
@@ -9,6 +10,27 @@
 /* The key is a partition, so only one worker writes a row. The value has the
  * count and the last position. */
 #define KIND "ignored-starts"
+
+/* The problems that this batch has raised pass to the new instance, like the
+ * stored ones. Only their problem is written. */
+static struct saga_steps *passed_problems(struct saga_batch *b,
+                                          const struct saga_steps *former)
+{
+    struct saga_steps *passed = arena_alloc_zero(&b->arena, sizeof(*passed));
+
+    passed->arena = &b->arena;
+    for (size_t i = 0; former != NULL && i < former->nrounds; i++) {
+        const struct saga_round *round = &former->rounds[i];
+        struct saga_round *copy;
+
+        if (!round->problem_changed)
+            continue;
+        copy = saga_round_put(passed, round->step, &round->id);
+        copy->problem = round->problem;
+        copy->problem_changed = true;
+    }
+    return passed;
+}
 
 enum status saga_restart(struct saga_batch *b, size_t slot,
                          const struct message *message, struct failure *failure)
@@ -38,6 +60,7 @@ enum status saga_restart(struct saga_batch *b, size_t slot,
         .partition = s->partition,
         .restarts = s->restarts + 1,
         .former = s->restarts > 0 ? s->former : s->row,
+        .passed = passed_problems(b, s->steps),
         .alerts = s->alerts,
     };
     return STATUS_OK;
@@ -74,6 +97,8 @@ static enum status delete_former(struct saga_batch *b, struct db *db,
         rows[count++] = (struct saga_deleted){
             s->former.id, type, s->row.saga_id, s->former.version};
         status = release_values(b, db, s, diag);
+        if (status == STATUS_OK && s->steps != NULL && s->steps->keeps_rounds)
+            status = saga_round_store_pass(db, &s->former.id, &s->row.id, diag);
     }
     if (status != STATUS_OK || count == 0)
         return status;

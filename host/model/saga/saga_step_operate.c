@@ -7,14 +7,28 @@
 #include "model/saga/saga_correlation.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_fresh.h"
+#include "model/saga/saga_round_store.h"
 #include "model/saga/saga_step_reason.h"
 #include "model/saga/saga_step_store.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
+static enum status read_all(struct db *db,
+                            const struct saga_step_subject *subject,
+                            bool has_rounds, struct saga_steps *steps,
+                            struct diag *diag)
+{
+    const enum status status = saga_step_store_read(
+        db, subject->saga_type, subject->saga_id, steps, diag);
+
+    return status == STATUS_OK && has_rounds && steps->nrows > 0
+               ? saga_round_store_read(db, steps, diag)
+               : status;
+}
+
 enum status saga_step_operate_read(const struct operate_env *env,
                                    const struct saga_step_subject *subject,
-                                   struct arena *arena,
+                                   bool has_rounds, struct arena *arena,
                                    struct saga_steps *steps, struct diag *diag)
 {
     enum status status = db_begin_read(env->db, diag);
@@ -22,8 +36,7 @@ enum status saga_step_operate_read(const struct operate_env *env,
     *steps = (struct saga_steps){.arena = arena};
     if (status != STATUS_OK)
         return status;
-    status = saga_step_store_read(env->db, subject->saga_type, subject->saga_id,
-                                  steps, diag);
+    status = read_all(env->db, subject, has_rounds, steps, diag);
     db_rollback(env->db);
     return status;
 }
@@ -67,15 +80,17 @@ static enum status read_steps(struct order *o, struct diag *diag)
     const struct declaration *d = o->request->declaration;
     const struct db_value params[] = {db_text_value(subject->saga_type),
                                       db_text_value(subject->saga_id)};
+    const bool exact = !is_plain(o) || o->request->command ||
+                       o->request->compensation;
     enum status status = STATUS_OK;
 
-    if (!is_plain(o) && !o->env->selection.dry_run)
+    if (exact && !o->env->selection.dry_run)
         status = db_execute(
             o->env->db, DB_BIND_ALL(sql_of(o, SQL_SAGA_INSTANCE_TOUCH), params),
             NULL, diag);
     if (status == STATUS_OK)
-        status = saga_step_store_read(o->env->db, subject->saga_type,
-                                      subject->saga_id, &o->steps, diag);
+        status = read_all(o->env->db, subject, o->request->has_rounds,
+                          &o->steps, diag);
     if (status != STATUS_OK)
         return status;
     if (o->steps.nrows == 0)
@@ -89,6 +104,34 @@ static enum status read_steps(struct order *o, struct diag *diag)
     return STATUS_OK;
 }
 
+static bool awaits_call(const struct order *o)
+{
+    return saga_round_is_call(
+        saga_round_find(&o->steps, saga_step_message_id(&o->receipt->row)));
+}
+
+/* The operator may mean the command, whose timeout has just passed. */
+static enum status check_direction(const struct order *o, struct diag *diag)
+{
+    const struct saga_step_row *row = &o->receipt->row;
+    const struct saga_step_request *r = o->request;
+
+    if (r->compensation && !row->has_compensation_id)
+        return refuse(o, "awaits the step's command, not its compensation",
+                      diag);
+    if (r->command && row->has_compensation_id)
+        return refuse(
+            o, "no longer awaits the step's command, but its compensation",
+            diag);
+    if (r->payload.data != NULL && !r->compensation &&
+        row->has_compensation_id && row->answered_at == 0)
+        return refuse(o,
+                      "has given up on the step's command, and awaits its "
+                      "compensation; to confirm that, add --compensation",
+                      diag);
+    return STATUS_OK;
+}
+
 /* The host checks this again, because a relay or a reload may come between. */
 static enum status check_repair(const struct order *o, struct diag *diag)
 {
@@ -99,13 +142,13 @@ static enum status check_repair(const struct order *o, struct diag *diag)
     enum status status;
 
     if (o->request->payload.data != NULL && message != NULL &&
-        message->nsucceeds == 0)
+        message->nsucceeds == 0 && !awaits_call(o))
         return diag_set(diag, STATUS_FAILED, SAGA_FLOW_NO_REPLY,
                         TEXT_ARGS(row->name));
     if (!o->request->fresh || o->request->force)
         return STATUS_OK;
     status = saga_fresh_inspect(o->env->db, &o->steps, &former, diag);
-    if (status != STATUS_OK || former.undelivered)
+    if (status != STATUS_OK || !former.may_have_run)
         return status;
     return diag_set(diag, STATUS_FAILED, SAGA_FRESH_NEEDS_FORCE,
                     TEXT_ARGS(row->name), TEXT_ARGS(o->subject->saga_id));
@@ -121,7 +164,7 @@ static enum status check_order(const struct order *o, struct diag *diag)
         .row = row != NULL ? *row : o->steps.rows[o->steps.nrows - 1]};
     if (o->request->order == SAGA_STEP_CANCEL) {
         o->receipt->unchanged = course == SAGA_STEPS_GIVEN_UP ||
-                                saga_step_is_marked(&o->receipt->row);
+                                o->receipt->row.cancel_requested;
         if (course != SAGA_STEPS_TOO_LATE)
             return STATUS_OK;
         return refuse(o,
@@ -134,7 +177,7 @@ static enum status check_order(const struct order *o, struct diag *diag)
         return refuse(o, "is not waiting for a reply", diag);
     /* The host would cancel the saga instead of carrying out the order. */
     o->receipt->unchanged = course == SAGA_STEPS_CAN_CANCEL &&
-                            saga_step_is_marked(row);
+                            row->cancel_requested;
     if (o->receipt->unchanged)
         return refuse(o, "has a pending cancellation", diag);
     if (step.data != NULL && !text_equal(row->name, step))
@@ -144,7 +187,8 @@ static enum status check_order(const struct order *o, struct diag *diag)
                         TEXT_ARGS(o->subject->saga_id),
                         TEXT_ARGS(o->subject->saga_type), TEXT_ARGS(row->name),
                         TEXT_ARGS(step));
-    return check_repair(o, diag);
+    return check_direction(o, diag) == STATUS_OK ? check_repair(o, diag)
+                                                 : STATUS_FAILED;
 }
 
 /* --- storing an order ----------------------------------------------------- */
@@ -260,7 +304,7 @@ static struct text marked_reason(const struct order *o)
 {
     struct saga_step_row row = o->receipt->row;
 
-    row.reason = TEXT_LITERAL(SAGA_STEPS_CANCEL_MARK);
+    row.cancel_requested = true;
     return saga_step_reason_column(&row, o->steps.arena);
 }
 
@@ -322,6 +366,11 @@ enum status saga_step_operate(const struct operate_env *env,
     status = read_steps(&o, diag);
     if (status == STATUS_OK)
         status = check_order(&o, diag);
+    /* A call's rejection moves the step's deadline, and would drop the order.
+     */
+    if (status == STATUS_OK && request->order == SAGA_STEP_CONFIRM &&
+        awaits_call(&o))
+        o.deadline = SAGA_FLOW_REPAIR;
     if (status == STATUS_OK && !env->selection.dry_run)
         status = store_order(&o, diag);
     db_rollback(env->db);

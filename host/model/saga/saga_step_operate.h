@@ -30,6 +30,8 @@ struct saga_step_request {
     bool fresh;          /* RETRY: build the message again, under a new id */
     bool force;          /* with `fresh`: the former one may be delivered */
     struct text payload; /* CONFIRM: the reply's payload, a JSON object */
+    bool command, compensation; /* CONFIRM: which of them must be awaited */
+    bool has_rounds;            /* MOONTIDE_SAGA_ROUNDS can be read */
     /* The saga's declaration. If it is NULL, only the host can refuse a
      * cancellation after the pivot, and a local step needs `force`. */
     const struct declaration *declaration;
@@ -41,11 +43,12 @@ struct saga_step_receipt {
 };
 
 /**
- * Reads a saga's steps, if any, in its own transaction. Rows live in `arena`.
+ * Reads a saga's steps, if any, in its own transaction, and with `has_rounds`
+ * their rounds. Rows live in `arena`.
  */
 enum status saga_step_operate_read(const struct operate_env *env,
                                    const struct saga_step_subject *subject,
-                                   struct arena *arena,
+                                   bool has_rounds, struct arena *arena,
                                    struct saga_steps *steps,
                                    struct diag *diag) MUST_CHECK;
 

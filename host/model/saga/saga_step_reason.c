@@ -5,9 +5,13 @@
 #include "model/saga/saga_step_action.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #define OPENING       "[operator: "
 #define BACK          "compensation "
+#define CANCEL_MARK   "cancellation requested"
+#define REPLACED_BY   "replaced by round "
+#define OWN_SIZE      48
 #define CUT           "..."
 #define LATE_WORDS    " declined later"
 #define DECLINED_LATE ";" LATE_WORDS
@@ -97,6 +101,30 @@ static struct text load_actions(struct saga_step_row *row, struct arena *arena)
     return row->reason;
 }
 
+static void load_own(struct saga_step_row *row)
+{
+    struct text rest = row->reason;
+
+    row->cancel_requested = row->state == SAGA_STEP_SENT &&
+                            text_equal(rest, TEXT_LITERAL(CANCEL_MARK));
+    if (row->state == SAGA_STEP_REPLACED && skip(&rest, REPLACED_BY))
+        row->replaced_by = (int)strtol(rest.data, NULL, 10);
+    if (row->cancel_requested || row->replaced_by > 0)
+        row->reason = TEXT_NONE;
+}
+
+/* The row's reason, or the host's text in its place. */
+static struct text reason_of(const struct saga_step_row *row,
+                             char own[OWN_SIZE])
+{
+    if (row->cancel_requested)
+        return TEXT_LITERAL(CANCEL_MARK);
+    if (row->replaced_by == 0)
+        return row->reason;
+    snprintf(own, OWN_SIZE, REPLACED_BY "%d", row->replaced_by);
+    return text_of(own);
+}
+
 void saga_step_reason_load(struct saga_step_row *row, struct arena *arena)
 {
     const struct text late = TEXT_LITERAL(DECLINED_LATE);
@@ -109,12 +137,14 @@ void saga_step_reason_load(struct saga_step_row *row, struct arena *arena)
     rest.len -= row->declined_late ? late.len : 0;
     append_reason(&reason, rest, false);
     row->reason = keep(&reason, arena);
+    load_own(row);
 }
 
 /* An empty list escapes a reason that starts like a list. */
-static void append_actions(struct buffer *out, const struct saga_step_row *row)
+static void append_actions(struct buffer *out, const struct saga_step_row *row,
+                           struct text reason)
 {
-    struct text reason = row->reason;
+    const bool more = reason.len > 0 || row->declined_late;
 
     if (row->nactions == 0 && !skip(&reason, OPENING))
         return;
@@ -128,8 +158,7 @@ static void append_actions(struct buffer *out, const struct saga_step_row *row)
                       saga_step_action_word(action),
                       action->compensation ? BACK : "", time);
     }
-    buffer_append_string(out, row->reason.len > 0 || row->declined_late ? "] "
-                                                                        : "]");
+    buffer_append_string(out, more ? "] " : "]");
 }
 
 struct text saga_step_reason_column(const struct saga_step_row *row,
@@ -137,10 +166,12 @@ struct text saga_step_reason_column(const struct saga_step_row *row,
 {
     const char *late = row->declined_late ? DECLINED_LATE : "";
     const size_t room = SAGA_STEP_REASON_CHARS - strlen(late);
+    char own[OWN_SIZE];
+    const struct text reason = reason_of(row, own);
     struct buffer out = BUFFER_EMPTY;
 
-    append_actions(&out, row);
-    append_reason(&out, row->reason, true);
+    append_actions(&out, row, reason);
+    append_reason(&out, reason, true);
     if (text_utf8_length(buffer_text(&out)) > room) {
         out.len = text_utf8_prefix_chars(buffer_text(&out), room - strlen(CUT));
         buffer_append_string(&out, CUT);
@@ -152,9 +183,13 @@ struct text saga_step_reason_column(const struct saga_step_row *row,
 struct text saga_step_reason_shown(const struct saga_step_row *row,
                                    char out[SAGA_STEP_REASON_SIZE])
 {
-    if (!row->declined_late)
-        return row->reason;
-    snprintf(out, SAGA_STEP_REASON_SIZE, "%.*s" DECLINED_LATE,
-             (int)row->reason.len, row->reason.len > 0 ? row->reason.data : "");
+    char own[OWN_SIZE];
+    const struct text reason = reason_of(row, own);
+
+    if (!row->declined_late && reason.data != own)
+        return reason;
+    snprintf(out, SAGA_STEP_REASON_SIZE, "%.*s%s", (int)reason.len,
+             reason.len > 0 ? reason.data : "",
+             row->declined_late ? DECLINED_LATE : "");
     return text_of(out);
 }

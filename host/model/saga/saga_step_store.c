@@ -169,11 +169,13 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         r->compensation_id = db_get_uuid(row, 6);
     if (owner->chain != NULL && r->deadline_at != 0)
         *owner->chain = text_or_none(load, row, 16);
-    saga_step_reason_load(r, load->arena);
+    if (owner->chain == NULL)
+        steps->instance = db_get_uuid(row, 16);
     r->step = find_step(steps, r->name);
     known = saga_step_state_parse(state, &r->state);
     if (r->state == SAGA_STEP_SKIPPED && r->sends + r->compensation_sends > 0)
         r->state = SAGA_STEP_REPLACED;
+    saga_step_reason_load(r, load->arena);
     return check_row(load, owner, r, state, known, diag);
 }
 

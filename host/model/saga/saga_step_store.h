@@ -39,7 +39,7 @@ enum status saga_step_store_load(const struct saga_step_store *store,
                                  struct diag *diag) MUST_CHECK;
 
 /**
- * Loads one saga's rows for display, ignoring the declaration. `steps` must
+ * Loads one saga's rows and instance id, ignoring the declaration. `steps` must
  * have only its arena set.
  */
 enum status saga_step_store_read(struct db *db, struct text saga_type,

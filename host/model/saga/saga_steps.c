@@ -2,127 +2,17 @@
 
 #include "base/buffer.h"
 #include "base/clock.h"
+#include "base/json.h"
 #include "model/cause.h"
+#include "model/saga/saga_match.h"
+#include "model/saga/saga_round.h"
+#include "model/saga/saga_rows.h"
 #include "model/saga/saga_step_action.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 
-static const char *const words[SAGA_STEP_STATES] = {
-    [SAGA_STEP_SENT] = "SENT",
-    [SAGA_STEP_OVERDUE] = "OVERDUE",
-    [SAGA_STEP_SUCCEEDED] = "SUCCEEDED",
-    [SAGA_STEP_FAILED] = "FAILED",
-    [SAGA_STEP_TIMED_OUT] = "TIMED_OUT",
-    [SAGA_STEP_COMPENSATING] = "COMPENSATING",
-    [SAGA_STEP_STUCK] = "STUCK",
-    [SAGA_STEP_COMPENSATED] = "COMPENSATED",
-    [SAGA_STEP_SKIPPED] = "SKIPPED",
-    [SAGA_STEP_REPLACED] = "REPLACED",
-};
-
-const char *saga_step_state_word(enum saga_step_state state)
-{
-    return words[state];
-}
-
-bool saga_step_state_parse(struct text word, enum saga_step_state *state)
-{
-    for (size_t i = 0; i < SAGA_STEP_STATES; i++)
-        if (text_equal(word, text_of(words[i]))) {
-            *state = (enum saga_step_state)i;
-            return true;
-        }
-    return false;
-}
-
 /* --- rows ----------------------------------------------------------------- */
-
-static bool awaits_reply(const struct saga_step_row *row)
-{
-    return row->state == SAGA_STEP_SENT || row->state == SAGA_STEP_OVERDUE;
-}
-
-static bool awaits_confirmation(const struct saga_step_row *row)
-{
-    return row->state == SAGA_STEP_COMPENSATING ||
-           row->state == SAGA_STEP_STUCK;
-}
-
-struct saga_step_row *saga_steps_awaited(const struct saga_steps *steps)
-{
-    for (size_t i = 0; i < steps->nrows; i++)
-        if (awaits_reply(&steps->rows[i]) ||
-            awaits_confirmation(&steps->rows[i]))
-            return &steps->rows[i];
-    return NULL;
-}
-
-/* The row of the step's newest round. Row order follows the step order at the
- * time of creation, which a later script may have changed. */
-static struct saga_step_row *newest(const struct saga_steps *steps, size_t step)
-{
-    struct saga_step_row *found = NULL;
-
-    for (size_t i = 0; i < steps->nrows; i++)
-        if (steps->rows[i].step == step &&
-            (found == NULL || steps->rows[i].round > found->round))
-            found = &steps->rows[i];
-    return found;
-}
-
-/* The step's newest round with this command id, or else its newest round. The
- * two differ only after a fresh retry. `id` may be NULL. */
-static struct saga_step_row *newest_of(const struct saga_steps *steps,
-                                       size_t step, const struct uuid *id)
-{
-    struct saga_step_row *found = NULL;
-
-    for (size_t i = 0; id != NULL && i < steps->nrows; i++)
-        if (steps->rows[i].step == step &&
-            uuid_equal(&steps->rows[i].command_id, id) &&
-            (found == NULL || steps->rows[i].round > found->round))
-            found = &steps->rows[i];
-    return found != NULL ? found : newest(steps, step);
-}
-
-static const struct saga_step_rule *rule_of(const struct saga_steps *steps,
-                                            const struct saga_step_row *row)
-{
-    assert(row->step < steps->nrules);
-    return &steps->rules[row->step];
-}
-
-/* Whether this is the pivot or a later step. A timeout of such a step does not
- * start compensation. */
-static bool is_pivotal(const struct saga_step_rule *rule)
-{
-    return rule->pivot || rule->retriable;
-}
-
-enum saga_steps_course saga_steps_course(const struct saga_steps *steps)
-{
-    bool late = saga_steps_awaited(steps) == NULL;
-
-    for (size_t i = 0; i < steps->nrows; i++) {
-        const struct saga_step_row *row = &steps->rows[i];
-
-        if (row->state == SAGA_STEP_FAILED ||
-            row->state == SAGA_STEP_TIMED_OUT || row->has_compensation_id)
-            return SAGA_STEPS_GIVEN_UP;
-        late |= row->state == SAGA_STEP_OVERDUE ||
-                (row->step != SAGA_STEP_GONE &&
-                 is_pivotal(rule_of(steps, row)));
-    }
-    return late ? SAGA_STEPS_TOO_LATE : SAGA_STEPS_CAN_CANCEL;
-}
-
-bool saga_step_is_marked(const struct saga_step_row *row)
-{
-    return row->state == SAGA_STEP_SENT &&
-           text_equal(row->reason, TEXT_LITERAL(SAGA_STEPS_CANCEL_MARK));
-}
 
 /* Appends a row. This may move the rows and invalidate pointers to them. */
 static struct saga_step_row *add_row(struct saga_steps *steps,
@@ -162,7 +52,7 @@ static void add_send(struct saga_steps *steps, struct saga_steps_turn *turn,
                              sizeof(*turn->sends));
     turn->sends[turn->nsends++] = (struct saga_steps_send){
         .row = (size_t)(row - steps->rows),
-        .compensation = awaits_confirmation(row),
+        .compensation = saga_rows_awaits_confirmation(row),
         .again = again,
     };
 }
@@ -180,13 +70,11 @@ static void add_alert(struct saga_steps *steps, struct saga_steps_turn *turn,
 }
 
 /* Sets the deadline for the reply. After a resend, the wait is the longer of
- * the timeout and the policy's delay. `resends` counts the earlier resends. */
+ * `wait` and the policy's delay. `resends` counts the earlier resends. */
 static void await(struct saga_steps *steps, struct saga_steps_turn *turn,
-                  struct saga_step_row *row,
-                  const struct saga_step_message *message, int resends)
+                  struct saga_step_row *row, int64_t wait, int resends)
 {
     uint64_t random;
-    int64_t wait = message->timeout_us;
     int64_t delay;
 
     if (resends > 0) {
@@ -208,6 +96,7 @@ static void end_wait(struct saga_steps_turn *turn, struct saga_step_row *row,
     row->state = state;
     row->deadline_at = 0;
     row->message = TEXT_NONE;
+    row->cancel_requested = false;
     row->changed = true;
     turn->taken = turn->deadline_changed = true;
     turn->deadline_at = 0;
@@ -233,8 +122,8 @@ static bool begin_step(struct saga_steps *steps, struct saga_steps_turn *turn,
     if (runs)
         add_send(steps, turn, row, false);
     if (runs &&
-        (rule->forward.nsucceeds > 0 || rule->forward.aggregate.data != NULL)) {
-        await(steps, turn, row, &rule->forward, 0);
+        (rule->forward.nsucceeds > 0 || rule->forward.to.data == NULL)) {
+        await(steps, turn, row, rule->forward.timeout_us, 0);
         return true;
     }
     row->state = runs ? SAGA_STEP_SUCCEEDED : SAGA_STEP_SKIPPED;
@@ -249,7 +138,7 @@ static void go_on(struct saga_steps *steps, struct saga_steps_turn *turn,
 {
     turn->taken = true;
     for (; step < steps->nrules; step++) {
-        if (newest(steps, step) != NULL)
+        if (saga_rows_newest(steps, step) != NULL)
             continue;
         turn->asks = steps->rules[step].conditional;
         turn->asked = step;
@@ -267,35 +156,54 @@ void saga_steps_chosen(struct saga_steps *steps, bool runs,
         go_on(steps, turn, turn->asked + 1);
 }
 
-static bool is_answered(const struct saga_step_row *row)
+/* Whether a replaced or rejected command may have run, and no later round
+ * accounts for it. */
+static bool is_in_doubt(const struct saga_steps *steps,
+                        const struct saga_step_row *row)
 {
-    return row->answered_at != 0 || row->declined_late;
-}
-
-bool saga_steps_are_open(const struct saga_steps *steps)
-{
-    for (size_t i = 0; i < steps->nrows; i++)
-        if (steps->rows[i].step != SAGA_STEP_GONE &&
-            steps->rows[i].state != SAGA_STEP_REPLACED &&
-            !is_answered(newest_of(steps, steps->rows[i].step,
-                                   &steps->rows[i].command_id)))
-            return true;
-    return saga_steps_awaited(steps) != NULL;
-}
-
-bool saga_steps_compensate(const struct saga_steps *steps)
-{
-    const struct saga_step_row *row = saga_steps_awaited(steps);
-
-    return row != NULL && awaits_confirmation(row);
+    return (row->state == SAGA_STEP_REPLACED ||
+            row->state == SAGA_STEP_FAILED) &&
+           !row->has_compensation_id && saga_round_may_have_run(steps, row) &&
+           saga_rows_newest_of(steps, row->step, &row->command_id) == row;
 }
 
 static bool is_to_be_undone(const struct saga_steps *steps,
                             const struct saga_step_row *row)
 {
-    return (row->state == SAGA_STEP_SUCCEEDED ||
-            row->state == SAGA_STEP_TIMED_OUT) &&
-           row->step != SAGA_STEP_GONE && rule_of(steps, row)->compensated;
+    if (row->step == SAGA_STEP_GONE || !saga_rows_rule(steps, row)->compensated)
+        return false;
+    if (row->state == SAGA_STEP_TIMED_OUT)
+        return !saga_round_is_void(steps, row);
+    return row->state == SAGA_STEP_SUCCEEDED || is_in_doubt(steps, row);
+}
+
+/* Adds a round for the command of `before`. Its compensation then has an id
+ * that the receiver has not seen. */
+static struct saga_step_row *add_round(struct saga_steps *steps,
+                                       const struct saga_step_row *before)
+{
+    return add_row(
+        steps, &(struct saga_step_row){
+                   .name = before->name,
+                   .step = before->step,
+                   .round = saga_rows_newest(steps, before->step)->round + 1,
+                   .command_id = before->command_id,
+                   .sent_at = before->sent_at,
+               });
+}
+
+/* Sends a compensation for the first time. While an attempt of its call is
+ * running, it could overtake that attempt, so it is held. */
+static void release(struct saga_steps *steps, struct saga_steps_turn *turn,
+                    struct saga_step_row *row)
+{
+    await(steps, turn, row, saga_rows_rule(steps, row)->back.timeout_us, 0);
+    row->changed = turn->taken = true;
+    row->compensation_sends = !saga_round_is_busy(steps, row);
+    if (row->compensation_sends == 0)
+        return;
+    row->compensation_sent_at = steps->now;
+    add_send(steps, turn, row, false);
 }
 
 static void compensate(struct saga_steps *steps, struct saga_steps_turn *turn,
@@ -304,11 +212,41 @@ static void compensate(struct saga_steps *steps, struct saga_steps_turn *turn,
     row->state = SAGA_STEP_COMPENSATING;
     row->compensation_id = make_id(steps, row->name, "compensation",
                                    row->round);
-    row->has_compensation_id = row->changed = true;
-    row->compensation_sends = 1;
-    row->compensation_sent_at = steps->now;
-    await(steps, turn, row, &rule_of(steps, row)->back, 0);
-    add_send(steps, turn, row, false);
+    row->has_compensation_id = true;
+    saga_round_settle(steps, row, SAGA_ROUND_SECOND_SUCCESS);
+    release(steps, turn, row);
+}
+
+void saga_steps_release(struct saga_steps *steps, struct saga_steps_turn *turn)
+{
+    struct saga_step_row *row = saga_steps_awaited(steps);
+
+    *turn = (struct saga_steps_turn){.taken = false};
+    if (saga_rows_is_held(row) && !saga_round_is_busy(steps, row))
+        release(steps, turn, row);
+}
+
+/* Nothing can undo the pivot of a failed saga, so a person must look at each of
+ * its commands that may have run. A snooze has had an answer. */
+static void review_pivot(struct saga_steps *steps, struct saga_steps_turn *turn)
+{
+    if (saga_steps_course(steps) != SAGA_STEPS_GIVEN_UP)
+        return;
+    for (size_t i = 0; i < steps->nrows; i++) {
+        const struct saga_step_row *row = &steps->rows[i];
+        const struct saga_round *round = saga_round_find(steps,
+                                                         &row->command_id);
+
+        if (round == NULL || row->step == SAGA_STEP_GONE ||
+            !saga_rows_rule(steps, row)->pivot)
+            continue;
+        if (!is_in_doubt(steps, row) || round->unanswered <= round->snoozed) {
+            saga_round_settle(steps, row, SAGA_ROUND_UNKNOWN_PIVOT);
+        } else if (round->problem == SAGA_ROUND_NO_PROBLEM) {
+            saga_round_raise(steps, row, SAGA_ROUND_UNKNOWN_PIVOT);
+            add_alert(steps, turn, row, SAGA_STEPS_UNKNOWN);
+        }
+    }
 }
 
 /* Sends the next compensation, latest step first, unless one is pending. Ends
@@ -326,6 +264,13 @@ static void go_back(struct saga_steps *steps, struct saga_steps_turn *turn)
     if (row == NULL) {
         turn->end = steps->ended ? SAGA_STEPS_GOES_ON : SAGA_STEPS_CANCELLED;
         return;
+    }
+    if (row->state == SAGA_STEP_REPLACED) {
+        const int sends = row->sends;
+
+        row = add_round(steps, row);
+        row->sends = sends;
+        row->reason = TEXT_LITERAL("its replaced command may have run");
     }
     compensate(steps, turn, row);
 }
@@ -347,8 +292,8 @@ void saga_steps_cancel(struct saga_steps *steps, struct text by,
         row->reason = arena_copy(steps->arena, buffer_text(&reason));
         buffer_free(&reason);
         go_back(steps, turn);
-    } else if (row != NULL && saga_step_is_marked(row)) {
-        row->reason = TEXT_NONE;
+    } else if (row != NULL && row->cancel_requested) {
+        row->cancel_requested = false;
         row->changed = true;
     }
 }
@@ -357,19 +302,10 @@ void saga_steps_cancel(struct saga_steps *steps, struct text by,
 static bool obey_mark(struct saga_steps *steps, struct saga_steps_turn *turn,
                       const struct saga_step_row *row)
 {
-    if (!saga_step_is_marked(row))
+    if (!row->cancel_requested)
         return false;
     saga_steps_cancel(steps, SAGA_STEPS_OPERATOR, turn);
     return turn->taken;
-}
-
-/* The reason of a REPLACED row, which links it to its successor. */
-static struct text replaced_by(struct saga_steps *steps, int round)
-{
-    char text[48];
-
-    snprintf(text, sizeof(text), "replaced by round %d", round);
-    return arena_copy(steps->arena, text_of(text));
 }
 
 /* Continues the awaited row in a new round, and returns that round. The old row
@@ -381,25 +317,14 @@ static struct saga_step_row *replace(struct saga_steps *steps,
     struct saga_step_row next = *row;
 
     next.nactions = 0;
-    next.round = newest(steps, row->step)->round + 1;
-    next.answered_at = newest_of(steps, row->step, &row->command_id)
+    next.round = saga_rows_newest(steps, row->step)->round + 1;
+    next.answered_at = saga_rows_newest_of(steps, row->step, &row->command_id)
                            ->answered_at;
     end_wait(turn, row, SAGA_STEP_REPLACED);
-    row->reason = replaced_by(steps, next.round);
+    row->replaced_by = next.round;
+    row->reason = TEXT_NONE;
     row->declined_late = false; /* 0.6.0 compares the whole reason */
     return add_row(steps, &next);
-}
-
-/* The round that a replaced compensation's confirmation counts for. */
-static struct saga_step_row *successor(struct saga_steps *steps,
-                                       struct saga_step_row *row)
-{
-    for (size_t i = 0; row->state == SAGA_STEP_REPLACED && i < steps->nrows;
-         i++)
-        if (steps->rows[i].step == row->step &&
-            text_equal(row->reason, replaced_by(steps, steps->rows[i].round)))
-            row = &steps->rows[i];
-    return row;
 }
 
 void saga_steps_refresh(struct saga_steps *steps, struct saga_steps_turn *turn)
@@ -411,7 +336,7 @@ void saga_steps_refresh(struct saga_steps *steps, struct saga_steps_turn *turn)
         return;
     saga_step_action_add(steps, row, SAGA_ACTION_FRESH);
     row = replace(steps, turn, row);
-    if (awaits_confirmation(row)) {
+    if (saga_rows_awaits_confirmation(row)) {
         compensate(steps, turn, row);
         return;
     }
@@ -420,37 +345,38 @@ void saga_steps_refresh(struct saga_steps *steps, struct saga_steps_turn *turn)
     row->sends = 1;
     row->sent_at = steps->now;
     row->reason = TEXT_NONE;
-    await(steps, turn, row, &rule_of(steps, row)->forward, 0);
+    await(steps, turn, row, saga_rows_rule(steps, row)->forward.timeout_us, 0);
     add_send(steps, turn, row, false);
 }
 
 /* --- replies -------------------------------------------------------------- */
 
-/* Records a success that is no longer awaited as a new round of the step. The
- * round's compensation then has an id that the receiver has not seen. */
+/* Records a success that is no longer awaited as a new round of the step. */
 static void succeed_late(struct saga_steps *steps, struct saga_steps_turn *turn,
                          const struct saga_step_row *before)
 {
-    struct saga_step_row made = {
-        .name = before->name,
-        .step = before->step,
-        .round = newest(steps, before->step)->round + 1,
-        .state = SAGA_STEP_SUCCEEDED,
-        .command_id = before->command_id,
-        .sent_at = before->sent_at,
-        .answered_at = steps->now,
-    };
-    const struct saga_step_row *row = add_row(steps, &made);
+    struct saga_step_row *row;
 
+    if (before->step == SAGA_STEP_GONE) {
+        turn->noted = true;
+        saga_round_raise(steps, before, SAGA_ROUND_LATE_REMOVED);
+        return;
+    }
+    row = add_round(steps, before);
+    row->state = SAGA_STEP_SUCCEEDED;
+    row->answered_at = steps->now;
     if (saga_steps_course(steps) != SAGA_STEPS_GIVEN_UP) {
         /* A compensation could also undo the success that the saga needs. */
         turn->noted = true;
         add_alert(steps, turn, row, SAGA_STEPS_TWICE);
+        saga_round_raise(steps, row, SAGA_ROUND_SECOND_SUCCESS);
         return;
     }
     turn->taken = true;
-    if (is_pivotal(rule_of(steps, row)))
+    if (saga_rows_is_pivotal(saga_rows_rule(steps, row))) {
         add_alert(steps, turn, row, SAGA_STEPS_BEYOND);
+        saga_round_raise(steps, row, SAGA_ROUND_LATE_PIVOT);
+    }
     go_back(steps, turn);
 }
 
@@ -463,7 +389,7 @@ static size_t step_after(const struct saga_steps *steps,
 
     if (row->step != SAGA_STEP_GONE)
         return row->step + 1;
-    while (next > 0 && newest(steps, next - 1) == NULL)
+    while (next > 0 && saga_rows_newest(steps, next - 1) == NULL)
         next--;
     return next;
 }
@@ -471,23 +397,26 @@ static size_t step_after(const struct saga_steps *steps,
 static void succeed(struct saga_steps *steps, struct saga_steps_turn *turn,
                     struct saga_step_row *row)
 {
-    if (row->state == SAGA_STEP_REPLACED &&
-        awaits_reply(newest(steps, row->step))) {
+    if (row->state == SAGA_STEP_REPLACED && row->step != SAGA_STEP_GONE &&
+        saga_rows_awaits_reply(saga_rows_newest(steps, row->step))) {
         /* The former command has won, and its replacement is now the spare. */
         const struct saga_step_row former = *row;
 
-        row = replace(steps, turn, newest(steps, row->step));
+        row = replace(steps, turn, saga_rows_newest(steps, row->step));
         row->command_id = former.command_id;
         row->sent_at = former.sent_at;
         row->sends = former.sends;
     }
-    if (awaits_reply(row)) {
+    if (saga_rows_awaits_reply(row)) {
         row->answered_at = steps->now;
         if (obey_mark(steps, turn, row))
             return;
         end_wait(turn, row, SAGA_STEP_SUCCEEDED);
         row->reason = TEXT_NONE;
         go_on(steps, turn, step_after(steps, row));
+    } else if (saga_rows_is_held(row)) {
+        row->answered_at = steps->now;
+        row->changed = turn->noted = true;
     } else if (row->state == SAGA_STEP_FAILED || row->answered_at == 0) {
         succeed_late(steps, turn, row);
     }
@@ -498,7 +427,7 @@ static void decline_late(struct saga_steps *steps, struct saga_steps_turn *turn,
 {
     /* Only a restart needs to know, or the operator who replaced a command. */
     if ((steps->lineage == NULL && row->state != SAGA_STEP_REPLACED) ||
-        is_answered(row))
+        saga_rows_is_answered(row))
         return;
     row->declined_late = row->changed = turn->noted = true;
 }
@@ -506,15 +435,16 @@ static void decline_late(struct saga_steps *steps, struct saga_steps_turn *turn,
 static void decline(struct saga_steps *steps, struct saga_steps_turn *turn,
                     struct saga_step_row *row, struct text type)
 {
-    if (!awaits_reply(row)) {
+    if (!saga_rows_awaits_reply(row)) {
         decline_late(steps, turn, row);
-    } else if (!rule_of(steps, row)->retriable) {
+    } else if (!saga_rows_rule(steps, row)->retriable) {
         end_wait(turn, row, SAGA_STEP_FAILED);
         row->answered_at = steps->now;
         row->reason = arena_copy(steps->arena, type);
         go_back(steps, turn);
     } else if (row->reason.data == NULL) {
         row->state = SAGA_STEP_OVERDUE;
+        row->cancel_requested = false;
         row->reason = arena_copy(steps->arena, type);
         row->changed = turn->taken = true;
         add_alert(steps, turn, row, SAGA_STEPS_DECLINED);
@@ -524,142 +454,87 @@ static void decline(struct saga_steps *steps, struct saga_steps_turn *turn,
 static void undone(struct saga_steps *steps, struct saga_steps_turn *turn,
                    struct saga_step_row *row)
 {
-    if (!awaits_confirmation(row))
+    if (!saga_rows_awaits_confirmation(row))
         return;
     end_wait(turn, row, SAGA_STEP_COMPENSATED);
     row->compensated_at = steps->now;
     go_back(steps, turn);
 }
 
-static bool has(const struct text *types, size_t count, struct text type)
+static void refuse_undoing(struct saga_steps *steps,
+                           struct saga_steps_turn *turn,
+                           struct saga_step_row *row, struct text rejection)
 {
-    for (size_t i = 0; i < count; i++)
-        if (text_equal(types[i], type))
-            return true;
-    return false;
+    if (!saga_rows_awaits_confirmation(row))
+        return;
+    row->reason = arena_copy(steps->arena, rejection);
+    row->changed = turn->taken = true;
+    add_alert(steps, turn, row, SAGA_STEPS_REJECTED);
 }
 
-enum answer { ANSWER_NONE, ANSWER_SUCCESS, ANSWER_REFUSAL, ANSWER_UNDONE };
-
-static enum answer answer_of(const struct saga_step_rule *rule,
-                             struct text type)
+static void take_answer(struct saga_steps *steps, struct saga_steps_turn *turn,
+                        struct saga_match match, struct text reason)
 {
-    if (has(rule->forward.succeeds, rule->forward.nsucceeds, type))
-        return ANSWER_SUCCESS;
-    if (has(rule->fails, rule->nfails, type))
-        return ANSWER_REFUSAL;
-    if (rule->compensated &&
-        has(rule->back.succeeds, rule->back.nsucceeds, type))
-        return ANSWER_UNDONE;
-    return ANSWER_NONE;
-}
-
-size_t saga_steps_of_type(const struct saga_step_rule *rules, size_t nrules,
-                          struct text type)
-{
-    for (size_t i = 0; i < nrules; i++)
-        if (answer_of(&rules[i], type) != ANSWER_NONE)
-            return i;
-    return SAGA_STEP_GONE;
-}
-
-/* Returns the step's row whose compensation awaits confirmation, or else its
- * newest row. */
-static struct saga_step_row *undone_row(const struct saga_steps *steps,
-                                        size_t step)
-{
-    struct saga_step_row *awaited = saga_steps_awaited(steps);
-
-    return awaited != NULL && awaited->step == step ? awaited
-                                                    : newest(steps, step);
-}
-
-/* Whether any step row has sent a message with this id. Sets *row if the
- * message was that row's compensation. */
-static bool knows(const struct saga_steps *steps, const struct uuid *id,
-                  struct saga_step_row **row)
-{
-    bool known = false;
-
-    *row = NULL;
-    for (size_t i = 0; i < steps->nrows; i++) {
-        struct saga_step_row *r = &steps->rows[i];
-
-        known |= uuid_equal(&r->command_id, id);
-        if (r->has_compensation_id && uuid_equal(&r->compensation_id, id)) {
-            known = true;
-            *row = r;
-        }
-    }
-    return known;
-}
-
-/* An instance is replaced once its commands are answered, so a further reply to
- * one of them is a duplicate. */
-static bool is_of_former(const struct saga_steps *steps, const struct uuid *id)
-{
-    return steps->lineage != NULL && cause_is_marked(id, steps->lineage);
-}
-
-/* Returns NULL if the answer is expected or repeats an earlier one. */
-static const char *why_unexpected(const struct saga_step_row *row,
-                                  enum answer answer)
-{
-    if (row == NULL || row->state == SAGA_STEP_SKIPPED)
-        return "its command was not sent";
-    if (answer == ANSWER_UNDONE && !row->has_compensation_id)
-        return "its compensation was not sent";
-    if (answer == ANSWER_REFUSAL && row->state == SAGA_STEP_SUCCEEDED)
-        return "its step has already succeeded";
-    return NULL;
+    *turn = (struct saga_steps_turn){.ignored = match.ignored};
+    if (match.row == NULL)
+        return;
+    if (match.answer == SAGA_ANSWER_SUCCESS)
+        succeed(steps, turn, match.row);
+    else if (match.answer == SAGA_ANSWER_REFUSAL)
+        decline(steps, turn, match.row, reason);
+    else if (match.answer == SAGA_ANSWER_UNDONE)
+        undone(steps, turn, match.row);
+    else
+        refuse_undoing(steps, turn, match.row, reason);
+    review_pivot(steps, turn);
 }
 
 void saga_steps_reply(struct saga_steps *steps,
                       const struct saga_steps_reply *reply,
                       struct saga_steps_turn *turn)
 {
-    size_t step = saga_steps_of_type(steps->rules, steps->nrules, reply->type);
-    struct saga_step_row *row, *named = NULL;
-    enum answer answer;
+    take_answer(steps, turn, saga_match_reply(steps, reply), reply->type);
+}
 
-    *turn = (struct saga_steps_turn){.taken = false};
-    if (step == SAGA_STEP_GONE)
-        return;
-    if (reply->command_id != NULL && !knows(steps, reply->command_id, &named)) {
-        turn->ignored = is_of_former(steps, reply->command_id)
-                            ? NULL
-                            : SAGA_STEPS_UNKNOWN_ID;
-        return;
-    }
-    if (reply->command_id == NULL && reply->cause != NULL &&
-        !knows(steps, reply->cause, &named) &&
-        is_of_former(steps, reply->cause))
-        return;
-    if (named == NULL && reply->cause != NULL)
-        (void)knows(steps, reply->cause, &named);
-    answer = answer_of(&steps->rules[step], reply->type);
-    row = answer != ANSWER_UNDONE
-              ? newest_of(steps, step,
-                          reply->command_id != NULL ? reply->command_id
-                                                    : reply->cause)
-          : named != NULL && named->step == step ? successor(steps, named)
-                                                 : undone_row(steps, step);
-    turn->ignored = why_unexpected(row, answer);
-    if (row == NULL)
-        return;
-    if (answer == ANSWER_SUCCESS)
-        succeed(steps, turn, row);
-    else if (answer == ANSWER_REFUSAL)
-        decline(steps, turn, row, reply->type);
-    else
-        undone(steps, turn, row);
+/* An erasure may have replaced the stored reason. */
+static struct text rejection_of(const struct saga_round *round,
+                                struct arena *arena)
+{
+    struct buffer reason = BUFFER_EMPTY;
+    struct text kept;
+
+    if (round->result.len > 0 && round->result.data[0] == '"')
+        json_decode_string(json_first(round->result), &reason);
+    kept = reason.len > 0 ? arena_copy(arena, buffer_text(&reason))
+                          : TEXT_LITERAL("rejected");
+    buffer_free(&reason);
+    return kept;
+}
+
+void saga_steps_answer(struct saga_steps *steps, struct saga_round *round,
+                       struct saga_steps_turn *turn)
+{
+    const bool succeeded = round->outcome == SAGA_ROUND_SUCCESS;
+    const struct uuid id = round->id;
+    struct saga_step_row *row;
+
+    round->state = SAGA_ROUND_CLOSED;
+    round->changed = true;
+    take_answer(steps, turn, saga_match_outcome(steps, &id, succeeded),
+                succeeded ? TEXT_NONE : rejection_of(round, steps->arena));
+    row = saga_steps_awaited(steps);
+    if (row != NULL && uuid_equal(saga_step_message_id(row), &id))
+        await(
+            steps, turn, row, SAGA_STEPS_RETRY_US,
+            (row->has_compensation_id ? row->compensation_sends : row->sends) -
+                1);
 }
 
 /* The awaited command or compensation is done, without a reply. */
 static void conclude(struct saga_steps *steps, struct saga_steps_turn *turn,
                      struct saga_step_row *row)
 {
-    if (awaits_reply(row))
+    if (saga_rows_awaits_reply(row))
         succeed(steps, turn, row);
     else
         undone(steps, turn, row);
@@ -669,21 +544,21 @@ bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
                         struct saga_steps_turn *turn)
 {
     struct saga_step_row *row = saga_steps_awaited(steps);
-    bool retriable = rule_of(steps, row)->retriable;
+    bool retriable = saga_rows_rule(steps, row)->retriable;
 
     if (rejection.data == NULL) {
         *turn = (struct saga_steps_turn){.taken = false};
         conclude(steps, turn, row);
         return true;
     }
-    if (awaits_confirmation(row)) {
-        row->reason = arena_copy(steps->arena, rejection);
-        add_alert(steps, turn, row, SAGA_STEPS_REJECTED);
+    if (saga_rows_awaits_confirmation(row)) {
+        refuse_undoing(steps, turn, row, rejection);
         return false;
     }
     if (!retriable)
         *turn = (struct saga_steps_turn){.taken = false};
     decline(steps, turn, row, rejection);
+    review_pivot(steps, turn);
     return !retriable;
 }
 
@@ -699,16 +574,21 @@ void saga_steps_start(struct saga_steps *steps, struct saga_steps_turn *turn)
 static void send_again(struct saga_steps *steps, struct saga_steps_turn *turn,
                        struct saga_step_row *row)
 {
-    const struct saga_step_rule *rule = rule_of(steps, row);
-    bool back = awaits_confirmation(row);
+    const struct saga_step_rule *rule = saga_rows_rule(steps, row);
+    bool back = saga_rows_awaits_confirmation(row);
     int *sends = back ? &row->compensation_sends : &row->sends;
     int resends = *sends;
 
+    if (saga_rows_is_held(row)) {
+        release(steps, turn, row);
+        return;
+    }
     *sends += 1;
     if (!back)
         row->reason = TEXT_NONE;
     row->changed = turn->taken = true;
-    await(steps, turn, row, back ? &rule->back : &rule->forward, resends);
+    await(steps, turn, row, (back ? &rule->back : &rule->forward)->timeout_us,
+          resends);
     add_send(steps, turn, row, true);
 }
 
@@ -716,7 +596,7 @@ static void give_up_waiting(struct saga_steps *steps,
                             struct saga_steps_turn *turn,
                             struct saga_step_row *row)
 {
-    int64_t timeout = rule_of(steps, row)->forward.timeout_us;
+    int64_t timeout = saga_rows_rule(steps, row)->forward.timeout_us;
     char text[64];
 
     if (timeout % (60 * CLOCK_SECOND) == 0)
@@ -741,8 +621,8 @@ void saga_steps_overdue(struct saga_steps *steps, struct saga_steps_turn *turn)
     *turn = (struct saga_steps_turn){.taken = false};
     if (row == NULL || obey_mark(steps, turn, row))
         return;
-    back = awaits_confirmation(row);
-    if (!back && !is_pivotal(rule_of(steps, row))) {
+    back = saga_rows_awaits_confirmation(row);
+    if (!back && !saga_rows_is_pivotal(saga_rows_rule(steps, row))) {
         give_up_waiting(steps, turn, row);
         return;
     }
@@ -781,23 +661,4 @@ void saga_steps_confirm(struct saga_steps *steps, struct text name,
         return;
     saga_step_action_add(steps, row, SAGA_ACTION_CONFIRM);
     conclude(steps, turn, row);
-}
-
-const struct saga_step_message *
-saga_steps_message(const struct saga_steps *steps,
-                   const struct saga_steps_send *send)
-{
-    const struct saga_step_rule *rule = rule_of(steps, &steps->rows[send->row]);
-
-    return send->compensation ? &rule->back : &rule->forward;
-}
-
-const struct saga_step_message *
-saga_steps_declared(const struct saga_steps *steps,
-                    const struct saga_step_row *row)
-{
-    if (row->step == SAGA_STEP_GONE)
-        return NULL;
-    return row->has_compensation_id ? &rule_of(steps, row)->back
-                                    : &rule_of(steps, row)->forward;
 }

@@ -20,6 +20,7 @@
 struct saga_step_message {
     struct text to;        /* publisher */
     struct text aggregate; /* set instead of `to` for a local command */
+    struct text listener;  /* set instead of `to` for a call: runs its jobs */
     struct text command;   /* type of the message */
     struct text id_member; /* without `message`: the payload's only member */
     const struct text *succeeds;
@@ -58,6 +59,9 @@ enum saga_step_state {
 /** The functions of a step: its command, its compensation and `when`. */
 #define SAGA_STEP_FUNCTIONS 3
 
+/** The least delay before a rejected call runs again. */
+#define SAGA_STEPS_RETRY_US INT64_C(1000000)
+
 /** Returns the state's name, such as "SENT". */
 const char *saga_step_state_word(enum saga_step_state state);
 /** Returns false for an unknown word. */
@@ -81,12 +85,16 @@ struct saga_step_row {
     enum saga_step_state state;
     struct uuid command_id, compensation_id;
     bool has_compensation_id;
-    int sends, compensation_sends;
+    int sends, compensation_sends; /* the latter is 0 while it is held */
     struct text message; /* JSON of the sent message until its reply, or NULL */
     struct text reason;  /* why it failed, or NULL */
     /* A failure arrived when it was no longer awaited. `answered_at` stays
      * unset, because it would hide a success that still follows. */
     bool declined_late;
+    /* An operator's cancellation marks the SENT row at once, so that no reply
+     * can carry the saga to its pivot before the order is carried out. */
+    bool cancel_requested;
+    int replaced_by; /* the round that continues a REPLACED row */
     int64_t deadline_at, sent_at, answered_at;
     int64_t compensation_sent_at, compensated_at;
     const struct saga_step_action *actions; /* an operator's, oldest first */
@@ -109,6 +117,9 @@ struct saga_steps {
     int64_t now;
     struct saga_step_row *rows; /* a step's rows are ordered by round */
     size_t nrows;
+    bool keeps_rounds;         /* MOONTIDE_SAGA_ROUNDS can be used */
+    struct saga_round *rounds; /* model/saga/saga_round.h */
+    size_t nrounds;
 };
 
 /** A message to send under the row's command_id or compensation_id. */
@@ -124,8 +135,9 @@ enum saga_steps_alarm {
     SAGA_STEPS_DECLINED,
     SAGA_STEPS_STUCK,    /* the policy's resends are used up */
     SAGA_STEPS_BEYOND,   /* the pivot succeeded after compensation */
-    SAGA_STEPS_REJECTED, /* a local compensation was rejected; retried */
+    SAGA_STEPS_REJECTED, /* a compensation was rejected; retried */
     SAGA_STEPS_TWICE,    /* a command and its replacement both succeeded */
+    SAGA_STEPS_UNKNOWN,  /* the saga has failed, but its pivot may have run */
 };
 
 struct saga_steps_alert {
@@ -187,6 +199,14 @@ void saga_steps_reply(struct saga_steps *steps,
 bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
                         struct saga_steps_turn *turn);
 
+/** Takes the stored outcome of a call. The turn must be carried out, even if it
+ * is not `taken`. */
+void saga_steps_answer(struct saga_steps *steps, struct saga_round *round,
+                       struct saga_steps_turn *turn);
+
+/** Sends a held compensation, if the attempt of its call is over. */
+void saga_steps_release(struct saga_steps *steps, struct saga_steps_turn *turn);
+
 /** Continues the turn with the result of the asked step's `when`. */
 void saga_steps_chosen(struct saga_steps *steps, bool runs,
                        struct saga_steps_turn *turn);
@@ -221,12 +241,7 @@ enum saga_steps_course saga_steps_course(const struct saga_steps *steps);
 void saga_steps_cancel(struct saga_steps *steps, struct text by,
                        struct saga_steps_turn *turn);
 
-/** An operator's cancellation gives the SENT row this reason at once, so that
- * no reply can carry the saga to its pivot before the order is carried out. */
-#define SAGA_STEPS_CANCEL_MARK "cancellation requested"
-#define SAGA_STEPS_OPERATOR    TEXT_LITERAL("an operator")
-
-bool saga_step_is_marked(const struct saga_step_row *row);
+#define SAGA_STEPS_OPERATOR TEXT_LITERAL("an operator")
 
 /** The id of the row's latest message. */
 static inline const struct uuid *
@@ -242,6 +257,8 @@ saga_steps_declared(const struct saga_steps *steps,
 
 /** The row whose command or compensation awaits a reply, or NULL. */
 struct saga_step_row *saga_steps_awaited(const struct saga_steps *steps);
+
+bool saga_steps_have_calls(const struct saga_step_rule *rules, size_t nrules);
 
 /** The step that this event type replies to, or SAGA_STEP_GONE. */
 size_t saga_steps_of_type(const struct saga_step_rule *rules, size_t nrules,

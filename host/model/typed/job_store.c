@@ -86,6 +86,8 @@ struct uuid job_delivery_id(const struct job *job,
                                                  time_of(&job->id));
     struct uuid id = job->id;
 
+    if (uuid_equal(&id, &job->event_id)) /* the message id of a saga's call */
+        return id;
     if (!cause_of_mark(&job->id, &stamp, &space, &id))
         (void)cause_of_mark(&job->id, &job->event_id, &space, &id);
     return id;

@@ -285,3 +285,14 @@ bool typed_is_stored(const struct event_types *types,
 {
     return type->recorded || typed_has_listener(types, type, DELIVERY_DEFERRED);
 }
+
+bool typed_uses_jobs(const struct event_types *types)
+{
+    for (size_t i = 0; i < types->nlisteners; i++)
+        if (types->listeners[i].delivery.saga != NULL)
+            return true;
+    for (size_t i = 0; i < types->count; i++)
+        if (typed_is_stored(types, &types->items[i]))
+            return true;
+    return false;
+}

@@ -66,6 +66,9 @@ const struct event_type *typed_find(const struct event_types *types,
 bool typed_has_listener(const struct event_types *types,
                         const struct event_type *type, enum delivery_mode mode);
 
+/** Whether a saga step has a `call`, or some typed event is stored. */
+bool typed_uses_jobs(const struct event_types *types);
+
 /** Whether emitting the type stores the event. */
 bool typed_is_stored(const struct event_types *types,
                      const struct event_type *type);

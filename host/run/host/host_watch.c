@@ -1,3 +1,5 @@
+#include "run/host/host_watch.h"
+
 #include "base/arena.h"
 #include "base/hash.h"
 #include "engine/batch/blocked.h"
@@ -139,6 +141,35 @@ static enum status see_deadlines(struct host *host, struct arena *arena,
     for (size_t i = 0; i < seen.count; i++)
         first_seen(&seen, i, INT64_MIN);
     return STATUS_OK;
+}
+
+enum status host_poll_deadlines(struct host *host, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    enum status status = db_begin(host->app->db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    status = see_deadlines(host, &arena, diag);
+    db_rollback(host->app->db);
+    arena_free(&arena);
+    return status;
+}
+
+void host_expect_deadline(struct host *host, const char *saga_type)
+{
+    int64_t now;
+
+    now = db_clock_known(host->app->db, &now)
+              ? clock_shift(host->env.clock, now)
+              : INT64_MIN;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct consumer *c = &host->consumers[i].declared.consumer;
+
+        if (host->consumers[i].started && fire_can(c) &&
+            strcmp(c->name.name, saga_type) == 0)
+            fire_expect(c, now);
+    }
 }
 
 /* Also reads the database's clock, which corrects for a jump of either

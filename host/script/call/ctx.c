@@ -8,6 +8,7 @@
 #include "script/call/ctx_publish.h"
 #include "script/call/ctx_sql.h"
 #include "script/call/request_call.h"
+#include "script/call/saga_step_call.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
 #include "script/value/value.h"
@@ -22,6 +23,7 @@ enum field {
     CTX_REPLAYING,
     CTX_DELIVERY_ID,
     CTX_DIALECT,
+    CTX_CALL_ID,
     CTX_COUNT
 };
 
@@ -29,7 +31,7 @@ static const char *const FIELDS[CTX_COUNT] = {
     [FIELD_UNKNOWN] = "",          [CTX_KEY] = "key",
     [CTX_PARTITION] = "partition", [CTX_ATTEMPT] = "attempt",
     [CTX_REPLAYING] = "replaying", [CTX_DELIVERY_ID] = "delivery_id",
-    [CTX_DIALECT] = "dialect",
+    [CTX_DIALECT] = "dialect",     [CTX_CALL_ID] = "call_id",
 };
 
 /* All members of ctx, for spelling suggestions. */
@@ -37,7 +39,7 @@ static const char *const KNOWN[] = {
     "key",   "partition",   "attempt", "replaying", "delivery_id", "dialect",
     "query", "execute",     "update",  "upsert",    "try",         "now",
     "log",   "emit",        "read",    "dispatch",  "publish",     "reply",
-    "http",  "cancel_jobs", NULL,
+    "http",  "cancel_jobs", "call_id", NULL,
 };
 
 /* Upvalues of ctx_index. */
@@ -80,6 +82,9 @@ static void push_field(struct handler_code *code, lua_State *L,
         return;
     case CTX_DELIVERY_ID:
         ctx_effect_push_delivery_id(code, L);
+        return;
+    case CTX_CALL_ID:
+        saga_step_call_push_undone_id(code, L);
         return;
     default:
         lua_pushnil(L);

@@ -16,6 +16,7 @@
 #include "script/call/publish_call.h"
 #include "script/call/returned.h"
 #include "script/call/saga_call.h"
+#include "script/call/saga_step_call.h"
 #include "script/call/tag_call.h"
 #include "script/value/json_codec.h"
 #include "script/value/native.h"
@@ -186,9 +187,12 @@ static int enter_apply(lua_State *L)
 {
     struct handler_job *job = lua_touserdata(L, 1);
 
-    handler_parts_each(L, job, true,
-                       job->call->mapped != NULL ? publish_call_map
-                                                 : apply_part);
+    if (job->call->declaration->delivery.saga != NULL)
+        saga_step_call_run(L, job);
+    else
+        handler_parts_each(L, job, true,
+                           job->call->mapped != NULL ? publish_call_map
+                                                     : apply_part);
     return job->failed ? 0 : ctx_http_finish(job->code, L);
 }
 

@@ -16,8 +16,8 @@
 #include <math.h>
 
 static const char *const NAMES[] = {
-    "id",      "state",   "deadline",  "cancel",     "complete",
-    "history", "request", "associate", "dissociate", NULL};
+    "id",      "state",     "deadline",   "cancel",  "complete", "history",
+    "request", "associate", "dissociate", "results", NULL};
 
 /* Upvalues of saga_index. The saga's methods have only UP_CODE. */
 enum { UP_CODE = 1, UP_METHODS };
@@ -68,6 +68,10 @@ static int saga_index(lua_State *L)
         return 1;
     if (text_equal(key, TEXT_LITERAL("history"))) {
         saga_step_call_push_history(check_saga(L, "complete"), L);
+        return 1;
+    }
+    if (text_equal(key, TEXT_LITERAL("results"))) {
+        saga_step_call_push_results(check_saga(L, "complete"), L);
         return 1;
     }
     if (!text_equal(key, TEXT_LITERAL("id")))

@@ -396,6 +396,8 @@ static void take_listener(const struct declare_build *b)
     rule->on_failed = b->code->on_failed != LUA_NOREF;
     rule->interval_us = declare_integer(b, b->at, "interval");
     rule->max_age_us = declare_integer(b, b->at, "max_age");
+    rule->saga = declare_text(b, "saga").data;
+    rule->step = declare_text(b, "step").data;
     rule->former = declare_texts(b, "former", &rule->nformer);
     declare_tables(b);
     declare_tables_normalize(b);

@@ -77,10 +77,12 @@ static void visit(struct search *s, const struct declaration *listener,
 bool declare_cycles_has(lua_State *L, const struct declare_set *set,
                         const struct declaration *listener, size_t handler)
 {
-    struct search s = {L, set,
-                       mem_alloc(set->event_types.count * sizeof(bool))};
+    struct search s = {L, set, NULL};
     bool found;
 
+    if (listener->delivery.mode != DELIVERY_SYNC)
+        return false;
+    s.reached = mem_alloc(set->event_types.count * sizeof(bool));
     visit(&s, listener, handler);
     found =
         s.reached[event_types_find(&set->event_types, listener->types[handler])

@@ -22,6 +22,7 @@ static int take_message(const struct declare_build *b,
 
     message->to = declare_text(&m, "to");
     message->aggregate = declare_text(&m, "aggregate");
+    message->listener = declare_text(&m, "listener");
     message->command = declare_text(&m, "command");
     message->id_member = declare_text(&m, "id_member");
     message->succeeds = declare_texts(&m, "succeeds", &message->nsucceeds);

@@ -175,7 +175,7 @@ static void operate(struct world *world)
     } else {
         world->cancelled |= possible;
         if (possible && draw(world, 2) == 0)
-            row->reason = TEXT_LITERAL(SAGA_STEPS_CANCEL_MARK);
+            row->cancel_requested = true;
         else
             saga_steps_cancel(&world->steps, TEXT_LITERAL("a test"), &turn);
     }

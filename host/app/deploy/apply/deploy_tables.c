@@ -13,6 +13,7 @@
 #include "app/typed_events.h"
 #include "driver/net/http_client.h"
 #include "engine/rows/former.h"
+#include "model/saga/saga_steps.h"
 #include "script/value/sql_names.h"
 #include "store/schema/statistics.h"
 #include "store/topic/read_model_topic.h"
@@ -182,14 +183,40 @@ static enum status prepare_call_keys(struct application *app, struct diag *diag)
     return status;
 }
 
+static enum status prepare_saga_rounds(struct application *app,
+                                       const struct script *script,
+                                       struct diag *diag)
+{
+    const table_bits table = TABLE_BIT(TABLE_SAGA_ROUNDS);
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+    bool has_steps = false;
+
+    for (const struct declaration *d = list; d < list + count; d++) {
+        has_steps |= d->nsteps > 0;
+        if (!saga_steps_have_calls(d->steps, d->nsteps))
+            continue;
+        if (optional_tables_require(app, table, diag) != STATUS_OK)
+            return diag_wrap(diag, "%s:%d: saga '%s' has a step with `call`",
+                             d->file, d->line, d->name);
+        app->has_saga_rounds = true;
+        return STATUS_OK;
+    }
+    return has_steps
+               ? optional_tables_try(app, table, &app->has_saga_rounds, diag)
+               : STATUS_OK;
+}
+
 static enum status prepare_host_tables(struct application *app,
                                        const struct script *script,
                                        struct diag *diag)
 {
     bool has_state;
-    enum status status = optional_tables_require(
-        app, needed_rights_tables(app, script), diag);
+    enum status status = prepare_saga_rounds(app, script, diag);
 
+    if (status == STATUS_OK)
+        status = optional_tables_require(app, needed_rights_tables(app, script),
+                                         diag);
     if (status == STATUS_OK)
         status = feature_run(FEATURE_PREPARE_TABLES, app, script, diag);
     if (status == STATUS_OK)

@@ -14,7 +14,7 @@
 #include "app/deploy/apply/step_suspension.h"
 
 #include "app/deploy/facts/removed_steps.h"
-#include "model/saga/saga_flow.h"
+#include "model/saga/saga_wait.h"
 
 #define REASON                                                                 \
     "held: a rollback may have passed the reply to this step; retry the "      \
@@ -73,7 +73,7 @@ enum status step_suspension_apply(struct activations *all,
         else if (step != NULL && !step->retriable &&
                  saga_declared_replies(e->value, SAGA_DECLARED_SUSPENDED) !=
                      NULL)
-            status = saga_flow_stop_timeouts(app->db, d->name, step->name,
+            status = saga_wait_stop_timeouts(app->db, d->name, step->name,
                                              REASON, diag);
     }
     return status;

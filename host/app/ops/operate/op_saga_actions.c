@@ -1,5 +1,6 @@
 /* An operator's actions on one saga, and on all that match a filter. */
 #include "app/ops/operate/saga_sweep.h"
+#include "app/optional_tables.h"
 #include "app/rollout.h"
 #include "model/saga/saga_delete.h"
 
@@ -35,7 +36,14 @@ static const struct op_param confirm_params[] = {
     {.name = "payload",
      .type = OP_OBJECT,
      .argument = "JSON",
-     .doc = "the payload of the missing reply, for the saga's handlers"},
+     .doc = "the payload of the missing reply, for the saga's handlers, or the "
+            "result of a call"},
+    {.name = "command",
+     .type = OP_FLAG,
+     .doc = "only if the step's command is awaited"},
+    {.name = "compensation",
+     .type = OP_FLAG,
+     .doc = "only if the step's compensation is awaited"},
     {.name = NULL},
 };
 
@@ -45,6 +53,14 @@ static enum status check_retry(struct op_call *call, struct diag *diag)
         return diag_set(diag, STATUS_USAGE, "--force requires --fresh");
     return call->op->subject != NULL ? op_selection_check(call, diag)
                                      : STATUS_OK;
+}
+
+static enum status check_confirm(struct op_call *call, struct diag *diag)
+{
+    if (op_flag(call, "command") && op_flag(call, "compensation"))
+        return diag_set(diag, STATUS_USAGE,
+                        "give either --command or --compensation");
+    return STATUS_OK;
 }
 
 static enum status check_hosts(struct op_call *call, enum saga_step_order order,
@@ -137,6 +153,11 @@ static enum status store_order(struct op_call *call, enum saga_step_order order,
         .fresh = op_flag(call, "fresh"),
         .force = op_flag(call, "force"),
         .payload = text_of(op_text(call, "payload")),
+        .command = op_flag(call, "command"),
+        .compensation = op_flag(call, "compensation"),
+        .has_rounds = (order == SAGA_STEP_CONFIRM || op_flag(call, "fresh")) &&
+                      optional_tables_can_read(call->context.app,
+                                               TABLE_SAGA_ROUNDS),
         .declaration = call->context.app->script != NULL
                            ? op_declaration(call, subject->saga_type.data)
                            : NULL,
@@ -304,6 +325,7 @@ const struct op op_saga_actions[] = {
      .path = "/v1/sagas/{type}/{id}/confirm",
      .params = confirm_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
+     .check = check_confirm,
      .run = run_confirm,
      .result = &request_type},
     {.name = "sagas.cancel",

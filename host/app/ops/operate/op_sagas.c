@@ -272,8 +272,10 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     if (status == STATUS_OK)
         status = op_deadlines_add_traces(call, &shown->deadlines, diag);
     if (status == STATUS_OK)
-        status = saga_step_operate_read(env, &subject, &call->arena,
-                                        &shown->steps, diag);
+        status = saga_step_operate_read(
+            env, &subject,
+            optional_tables_can_read(call->context.app, TABLE_SAGA_ROUNDS),
+            &call->arena, &shown->steps, diag);
     if (status == STATUS_OK)
         status = saga_list_read(env->db,
                                 &(struct saga_filter){.type = filter.type,
