@@ -688,6 +688,7 @@ function CommandCtx:now() end
 ---@class moontide.Rejection
 
 --- The result of a command: a rejection, one event, a list of events, or nil for no events.
+--- Typed events among them are emitted after the others were appended.
 ---@alias moontide.Decision moontide.Rejection | table | table[] | nil
 ---@alias moontide.Command fun(state: table, args: any, ctx: moontide.CommandCtx): moontide.Decision
 ---@alias moontide.Apply fun(state: table, event: moontide.Event): table | nil
@@ -799,8 +800,13 @@ function moontide.breakpoint() end
 ---@field occurred_at? string
 ---@field aggregate_type? string
 ---@field aggregate_id? string
+---@field after? number | string a command's typed event: delays the jobs
+---@field at? string a command's typed event: the due time of the jobs, RFC 3339
+---@field unique? string a command's typed event: keeps a listener's waiting job with this text
+---@field replace? boolean with `unique`: replaces the waiting job instead
+---@field priority? integer a command's typed event: -100 to 100; a lower number starts first
 
---- An event to append, or to test a handler with.
+--- An event to append, to return from a command, or to test a handler with.
 ---@param type string
 ---@param payload? any
 ---@param options? moontide.EventOptions

@@ -106,6 +106,7 @@ function testing.prove(declaration, events, options) end
 ---@field reason string?
 ---@field details any
 ---@field events { type: string, revision: integer, payload: any, metadata: table }[]
+---@field typed table[] the typed events, with `type`, `payload`, `metadata` and their options; `after` is in seconds
 ---@field state table after these events
 local Outcome = {} -- luacheck: ignore 241
 
@@ -124,7 +125,12 @@ function Outcome:accepts() end
 ---@return moontide.testing.Outcome
 function Outcome:emits(...) end
 
---- Checks that the command was accepted without an event.
+--- Checks that the command was accepted with exactly these typed events. `emits` compares only the others.
+---@param ... table the exact typed events expected; payloads and given options are compared
+---@return moontide.testing.Outcome
+function Outcome:emits_typed(...) end
+
+--- Checks that the command was accepted without an event, typed or not.
 ---@return moontide.testing.Outcome
 function Outcome:emits_nothing() end
 

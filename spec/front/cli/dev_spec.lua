@@ -131,6 +131,17 @@ dialect.only("sqlite", function(database)
       dev:stop()
     end)
 
+    it("shows the typed events of a command, and their listeners", function()
+      declare [[moontide.aggregate "thing" { apply = { Made = function() end }, commands = {
+          make = function() return { moontide.event "Made", moontide.event "Paint" } end } },
+        moontide.event_type "Paint" { store = "typed", fields = {} },
+        moontide.listener "painter" { delivery = "deferred", on = { Paint = function() end } }]]
+      dev = start(app)
+      curl("/v1/commands/thing/T/make", "--json", "{}")
+      assert.matches("command thing T make\n  accepted with Made; emits Paint", dev:await "listener painter")
+      dev:stop()
+    end)
+
     it("shows commands, their mistakes and their events, and serves the new code", function()
       declare [[moontide.aggregate "thing" { apply = { Made = function() end }, commands = { make = {
         args = { size = t.integer() },

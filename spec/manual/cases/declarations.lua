@@ -66,6 +66,20 @@ cases["aggregates: Declaring arguments"] = function(case, code)
   assert.error_matches(function() add { sku = "tea", quantity = 2, colour = "red" } end, "colour")
 end
 
+cases["aggregates: Jobs and tables"] = manual.everywhere(function(case, code)
+  local host = case:open(code, { http = { allow = { "mail.example.com" } } })
+  host:query "CREATE TABLE directory (id VARCHAR(50) PRIMARY KEY, email VARCHAR(50))"
+  host:mock_http("https://mail.example.com", function() return {} end)
+  assert.equal(1, #host:command("user", "U-1", "register", { email = "ada@example.com" }).events)
+  assert.rejected(host:command("user", "U-1", "register", { email = "bob@example.com" }), "already registered")
+  assert.same({ { id = "U-1", email = "ada@example.com" } }, host:query "SELECT id, email FROM directory")
+  case:run()
+  assert.equal(0, #host:requests())
+  host:advance "10m"
+  case:run()
+  assert.same({ 1, { to = "ada@example.com" } }, { #host:requests(), host:requests()[1].json })
+end)
+
 cases["aggregates: Internal commands"] = function(case, code)
   local host = case:open(code)
   assert.emitted(host:command("shop.order", "O-1", "approve"), "order.Approved")
