@@ -27,6 +27,7 @@ local OPTIONS = { "AggregateSpec", "Association", "ColumnOptions", "Compensation
   "SourceSpec", "SqlProjectionSpec", "Step", "TypedCommand", "UpcastTable", "testing.CommandOptions",
   "testing.ReplyOptions", "testing.WalkOptions" }
 
+-- Each takes the types of the state and of the event. "%.0s" omits the state.
 local HANDLERS = {
   State = "fun(state: %s, event: %s, ctx: moontide.Ctx): table | userdata | nil",
   Event = "fun(event: %.0s%s, ctx: moontide.Ctx)",
@@ -37,6 +38,14 @@ local RUN = "fun(state: table, args: %s, ctx: moontide.CommandCtx): moontide.Dec
 -- With a computed name all overloads fit, and this type keeps the others from checking the table.
 local ANY_TABLE = "{ [any]: any } | any"
 local CTX, HOST = "moontide.Ctx", "moontide.testing.Host"
+-- An editor does not show the description of a hidden method.
+local DESCRIPTIONS = {
+  emit = "Emits a captured or typed event.",
+  read = "Returns the state of a read model, or nil.",
+  dispatch = "Runs a command. Returns its events, or nil, reason and details.",
+  command = "Sends a command to an aggregate.",
+  decide = "Runs a decision.",
+}
 
 ---@class moontide.Annotations
 ---@field out moontide.AnnotationWriter
@@ -61,7 +70,9 @@ end
 ---@param class string
 ---@param format string the function's name and type
 local function overload(a, class, format, ...)
-  table.insert(a.overloads[class], format:format(...))
+  local text = format:format(...)
+  local description = DESCRIPTIONS[text:match "^%S+"]
+  table.insert(a.overloads[class], description and text .. " # " .. description or text)
 end
 
 ---@param fields? table[]
@@ -87,13 +98,13 @@ end
 
 ---@param a moontide.Annotations
 ---@param type string
----@param payload string the whole parameter
+---@param rest string the parameter `payload`, and the name of the last one
 ---@param emitted? string replaces `type` for `emit`
-local function creators(a, type, payload, emitted)
-  overload(a, "moontide", "event fun(type: %s, %s, options?: moontide.EventOptions): table", type, payload)
-  overload(a, CTX, "emit fun(self: %s, type: %s, %s, options?: moontide.EmitOptions)", CTX, emitted or type, payload)
-  overload(a, HOST, "emit fun(self: %s, type: %s, %s, options?: moontide.EmitOptions): %s", HOST, emitted or type,
-    payload, "{ id: string, position: integer, repeated: boolean }")
+local function creators(a, type, rest, emitted)
+  overload(a, "moontide", "event fun(type: %s, %s: moontide.EventOptions): table", type, rest)
+  overload(a, CTX, "emit fun(self: %s, type: %s, %s: moontide.EmitOptions)", CTX, emitted or type, rest)
+  overload(a, HOST, "emit fun(self: %s, type: %s, %s: moontide.EmitOptions): %s", HOST, emitted or type, rest,
+    "{ id: string, position: integer, repeated: boolean }")
 end
 
 ---@param a moontide.Annotations
@@ -104,14 +115,9 @@ local function write_events(a)
       local payload = out:record(out:name("app.payload", name), d.fields, d.extra_fields, false)
       local given = out:record(out:name("app.new", name), d.fields, d.extra_fields, true)
       a.events[name] = out:class(out:name("app.event", name), "moontide.Event", { "payload " .. payload })
-      creators(a, literal(name), ("payload: %s | table"):format(given))
+      creators(a, literal(name), ("payload: %s | table, options?"):format(given))
       if d.oldest < d.revision then -- the options may name an older revision, which has other members
-        overload(a, "moontide", "event fun(type: %s, payload: %s, options: moontide.EventOptions): table",
-          literal(name), ANY_TABLE)
-        for class, options in pairs { [CTX] = "", [HOST] = ": table" } do
-          overload(a, class, "emit fun(self: %s, type: %s, payload: %s, options: moontide.EmitOptions)%s", class,
-            literal(name), ANY_TABLE, options)
-        end
+        creators(a, literal(name), ("payload: %s, options"):format(ANY_TABLE))
       end
     end
   end
@@ -120,7 +126,7 @@ local function write_events(a)
   end
   out:alias("app.EventType", union(sorted_keys(a.names.types)))
   local plain = out:alias("app.TypeWithoutPayload", writer.choice(without_payload, a.names.types))
-  creators(a, plain .. (a.names.any_event and " | string" or ""), "payload?: " .. ANY_TABLE,
+  creators(a, plain .. (a.names.any_event and " | string" or ""), ("payload?: %s, options?"):format(ANY_TABLE),
     plain .. (a.names.any_emit and " | string" or ""))
 end
 
@@ -152,15 +158,15 @@ local function write_consumers(a)
   end
   out:alias("app.AggregateType", next(a.names.aggregates) and union(sorted_keys(a.names.aggregates)) or "string")
   local function consumer(kind, spec, fields)
-    table.insert(fields, "aggregates? app.AggregateType[]")
+    table.insert(fields, "aggregates? app.AggregateType[] the aggregate types to read; default: all")
     declaration(a, kind, nil, out:class("app." .. spec, "moontide." .. spec, fields))
   end
   consumer("projection", "ProjectionSpec", { "on app.on.State | table" })
   consumer("sql_projection", "SqlProjectionSpec", { "on app.on.Event | table" })
   consumer("listener", "ListenerSpec", { "on app.on.Event | table" })
-  consumer("saga", "SagaSpec", { "on? app.on.Saga | table", "starts app.EventType[]",
-    "cancels? app.EventType | app.EventType[]" })
-  consumer("route", "RouteSpec", { "types? app.EventType[]" })
+  consumer("saga", "SagaSpec", { "on? app.on.Saga | table", "starts app.EventType[] types that start a saga",
+    "cancels? app.EventType | app.EventType[] with steps: types that cancel the saga, unless its pivot was sent" })
+  consumer("route", "RouteSpec", { "types? app.EventType[] the event types to forward; default: all" })
 end
 
 ---@param a moontide.Annotations

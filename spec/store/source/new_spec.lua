@@ -42,6 +42,7 @@ describe("new --from", function()
     assert.same({ layout = "eventsourcing", table = "stored_events", sampled = 3, warnings = {},
       types = { { type = "Added", count = 2 }, { type = 'a"@url\nb', count = 1 } } }, new())
     assert.matches('["Added"] = count, -- payload: card\n', written "handlers/streams.lua", 1, true)
+    inside "types --check"
     assert.not_matches("4111", written "handlers/streams.lua" .. written "spec/streams_spec.lua")
     assert.matches("1 success", inside "test")
     assert.same({ A = 2, B = 1 }, streams())
