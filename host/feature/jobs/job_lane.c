@@ -9,6 +9,7 @@
 #include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_grace.h"
+#include "feature/jobs/job_report.h"
 #include "feature/jobs/job_throttle.h"
 #include "sql_statements.h"
 
@@ -17,9 +18,6 @@
 #define POSTPONED_GRACE_US (CLOCK_SECOND / 4)
 
 #define WAITING_DEFAULT 10
-/* Number of lock waits before a warning is logged; about 1.5 seconds in
- * total. */
-#define QUIET_WAITS 5
 
 struct job_lane {
     struct job_lane_options options;
@@ -104,70 +102,12 @@ static void compact(struct job_lane *lane)
     arena_reset(&lane->spare);
 }
 
-static void report_lock(struct job_lane *lane, const struct job *job)
-{
-    if (job_error_waits(job) > QUIET_WAITS)
-        log_write(
-            lane->options.log, LOG_WARN,
-            &(struct log_about){.consumer = job->listener, .alike = "lock"},
-            "job %s for %s waits for another transaction: %s",
-            typed_store_id(&lane->arena, &job->id).data, job->type, job->error);
-}
-
-/* Whether a job that waited for a retry has given up without a new error,
- * because the listener now allows fewer attempts. */
-static bool gives_up(const struct job *job)
-{
-    return job->read_as == JOB_DELAYED && job->status != JOB_PENDING;
-}
-
-static void report_call(const struct job_lane *lane, const struct job *job,
-                        const struct failure *failure, const char *cause)
-{
-    const bool last = job->status == JOB_FAILED;
-
-    log_write(lane->options.log, last ? LOG_ERROR : LOG_WARN,
-              &(struct log_about){.consumer = job->listener, .alike = cause},
-              "the call for saga '%s' failed: %s; attempt %d, %s", job->key,
-              failure->reason, job->attempts,
-              last ? "it waits for `moontide sagas retry`"
-                   : "it is retried while the step waits");
-}
-
 static void report(struct job_lane *lane, const struct jobs *changed,
                    struct job_progress *progress)
 {
-    for (size_t i = 0; i < changed->count; i++) {
-        const struct job *job = &changed->items[i];
-        bool last = job->status == JOB_FAILED || job->status == JOB_FAILING;
-        char cause[FAILURE_CAUSE_SIZE];
-        const struct declaration *d = lane->declaration;
-        struct failure failure;
-
-        progress->worked = true;
-        if (!job->erred &&
-            (job->status == JOB_DELAYED || job->status == JOB_FAILING))
-            report_lock(lane, job);
-        if (job->status == JOB_PENDING || (!job->erred && !gives_up(job)))
-            continue;
-        /* A job that ran on_failed was already counted as failed when it gave
-         * up. */
-        progress->failed += job->status != JOB_FAILED || job->gave_up == NULL;
-        failure_recorded(&failure,
-                         text_of(job->error != NULL ? job->error : ""));
-        failure_cause(&failure, cause);
-        if (d->delivery.saga != NULL) {
-            report_call(lane, job, &failure, cause);
-            continue;
-        }
-        log_write(
-            lane->options.log, last ? LOG_ERROR : LOG_WARN,
-            &(struct log_about){.consumer = job->listener, .alike = cause},
-            "job %s for %s failed: %s; attempt %d of %d, %s",
-            typed_store_id(&lane->arena, &job->id).data, job->type,
-            failure.reason, job->attempts, d->policy.retry.attempts,
-            last ? "giving up; see `moontide jobs`" : "it will be retried");
-    }
+    progress->worked |= changed->count > 0;
+    progress->failed += job_report(lane->options.log, lane->declaration,
+                                   changed, &lane->arena);
 }
 
 /* --- after the handlers --------------------------------------------------- */

@@ -89,7 +89,9 @@ enum status saga_history_load(struct saga_batch *b, struct db *db,
                               struct diag *diag)
 {
     const struct declaration *d = b->options.declaration;
-    struct saga_round_reading calls = {.with_jobs = true, .arena = &b->arena};
+    struct saga_round_reading calls = {
+        .with_jobs = saga_steps_have_calls(d->steps, d->nsteps),
+        .arena = &b->arena};
     struct saga_step_owner *owners;
     enum status status = STATUS_OK;
 
@@ -106,14 +108,14 @@ enum status saga_history_load(struct saga_batch *b, struct db *db,
         owners[calls.count++] = (struct saga_step_owner){
             slot->row.saga_id, slot->steps, &slot->chain};
     }
-    if (saga_steps_have_calls(d->steps, d->nsteps) && calls.count > 0)
+    if (calls.with_jobs && calls.count > 0)
         status = deadline_clock(db, b->options.clock, &calls.now, diag);
-    if (status == STATUS_OK && calls.now != 0)
+    if (status == STATUS_OK && calls.with_jobs)
         status = saga_round_store_queue(db, calls, diag);
     if (status == STATUS_OK)
         status = saga_step_store_load(&b->steps, db, owners, calls.count,
                                       &b->arena, diag);
-    return status == STATUS_OK && calls.now == 0
+    return status == STATUS_OK && !calls.with_jobs
                ? load_rare_rounds(b, db, owners, calls.count, diag)
                : status;
 }

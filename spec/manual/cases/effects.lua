@@ -255,6 +255,17 @@ cases["saga-repair: Cancelling"] = function(case, code)
   assert.published(host, "mail", "mail.RefuseCancellation", { payload = { order_id = "O-2" } })
 end
 
+cases["saga-calls: Calling services from a saga"] = function(case, code)
+  local host = case:open(code, { http = { allow = { "pay.example", "ship.example" } } })
+  host:mock_http("https://pay.example/", { json = { id = "ch-1" } })
+  host:mock_http("https://ship.example/", { status = 402 })
+  case:give("order", "O-1", "order.Placed", { order_id = "O-1", total = 12 })
+  local charge, shipment, refund = unpack(host:requests())
+  assert.same({ order = "O-1", amount = 12 }, charge.json)
+  assert.equal("ch-1", shipment.json.charge)
+  assert.same({ order_id = "O-1", undoes = charge.headers["idempotency-key"] }, refund.json)
+end
+
 cases["saga-steps: Local aggregates"] = function(case, code)
   local host = case:open(([[return {
     moontide.aggregate "hotel.room" { apply = { ["*"] = function() end }, commands = {

@@ -42,6 +42,7 @@ dialect.each(function(database)
       for i, request in ipairs(order.requests) do
         assert.equal(shown.steps[i].command_id, request.key)
         assert.is_nil(request.json.undoes)
+        assert.same({ true, request.path .. i }, { shown.steps[i].may_have_run, shown.steps[i].result.id })
       end
       assert.same({}, shown.deadlines)
       assert.equal(0, unfinished())
@@ -96,7 +97,8 @@ dialect.each(function(database)
         stop()
         resume "order:pay"
         assert.same({ "pay TIMED_OUT", "", 0 }, { order:states(), order:paths(), unfinished() })
-        assert.equal("Cancelled", order:call("show").data.outcome)
+        local shown = order:call "show"
+        assert.same({ "Cancelled", false }, { shown.data.outcome, shown.steps[1].may_have_run })
       end
     end)
 

@@ -4,6 +4,7 @@
 #include "app/optional_tables.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_revision.h"
+#include "model/saga/saga_round.h"
 #include "model/saga/saga_step_action.h"
 #include "model/saga/saga_step_operate.h"
 #include "model/saga/saga_step_reason.h"
@@ -26,11 +27,17 @@ static const struct op_param saga_params[] = {OP_SAGAS_ONE, {.name = NULL}};
 
 /* --- results -------------------------------------------------------------- */
 
+struct shown_step {
+    const struct saga_steps *steps;
+    const struct saga_step_row *row;
+};
+
 struct shown {
     struct saga_listed saga; /* its instance includes the state */
     struct deadline_list deadlines;
     struct saga_association_list associations;
     struct saga_steps steps; /* empty unless orchestrated */
+    struct shown_step *rows; /* one per row of `steps` */
 };
 
 static void problem_members(struct result *r, const void *value)
@@ -94,7 +101,18 @@ static void action_members(struct result *r, const void *value)
 
 static void step_members(struct result *r, const void *value)
 {
-    const struct saga_step_row *row = value;
+    const struct shown_step *step = value;
+    const struct saga_step_row *row = step->row != NULL
+                                          ? step->row
+                                          : &(struct saga_step_row){.round = 0};
+    const struct saga_round *round = step->row != NULL
+                                         ? saga_round_find(step->steps,
+                                                           &row->command_id)
+                                         : NULL;
+    const struct text result = round != NULL &&
+                                       round->outcome == SAGA_ROUND_SUCCESS
+                                   ? round->result
+                                   : TEXT_NONE;
     char reason[SAGA_STEP_REASON_SIZE];
 
     result_text(r, "step", row->name);
@@ -111,6 +129,12 @@ static void step_members(struct result *r, const void *value)
     result_time(r, "answered_at|null", row->answered_at);
     result_time(r, "compensation_sent_at|null", row->compensation_sent_at);
     result_time(r, "compensated_at|null", row->compensated_at);
+    if (result_if(r, saga_round_is_call(round) ||
+                         (round != NULL && row->state == SAGA_STEP_REPLACED)))
+        result_bool(r, "may_have_run?",
+                    round != NULL && saga_round_may_have_run(step->steps, row));
+    if (result_if(r, result.data != NULL))
+        result_document(r, "result?", result);
     if (result_if(r, row->nactions > 0))
         result_list(r, "operator?",
                     RESULT_OF(struct saga_step_action, action_members),
@@ -121,11 +145,10 @@ static const struct result_type saga_type = RESULT(NULL, struct saga_listed,
                                                    saga_members);
 static const struct result_type association_type = RESULT(
     NULL, struct saga_association_listed, association_members);
-static const struct result_type step_type = {
-    .name = "SagaStep",
-    .size = sizeof(struct saga_step_row),
-    .members = step_members,
-    .own_line = true};
+static const struct result_type step_type = {.name = "SagaStep",
+                                             .size = sizeof(struct shown_step),
+                                             .members = step_members,
+                                             .own_line = true};
 
 static void shown_members(struct result *r, const void *value)
 {
@@ -139,7 +162,7 @@ static void shown_members(struct result *r, const void *value)
         result_integer(r, "revision?", shown->saga.instance.revision);
     result_list(r, "associations", &association_type, shown->associations.items,
                 shown->associations.count);
-    result_list(r, "steps", &step_type, shown->steps.rows, shown->steps.nrows);
+    result_list(r, "steps", &step_type, shown->rows, shown->steps.nrows);
     result_list(r, "deadlines", &op_deadline_type, shown->deadlines.items,
                 shown->deadlines.count);
     result_integer(r, "total", shown->deadlines.total);
@@ -293,6 +316,11 @@ static enum status run_show(struct op_call *call, struct diag *diag)
                                      &call->arena, diag);
     if (list.count > 0)
         shown->saga = list.items[0];
+    shown->rows = arena_alloc(&call->arena,
+                              shown->steps.nrows * sizeof(*shown->rows) + 1);
+    for (size_t i = 0; i < shown->steps.nrows; i++)
+        shown->rows[i] = (struct shown_step){&shown->steps,
+                                             &shown->steps.rows[i]};
     shown->saga.type = subject.saga_type;
     shown->saga.instance = saga;
     shown->steps.space = saga_instance_id_space(
