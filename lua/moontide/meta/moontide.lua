@@ -68,6 +68,7 @@ function Log.error(text, fields) end
 ---@field attempt integer the number of this attempt, from 1
 ---@field replaying boolean true during the replay of a rebuild, and in `reset`
 ---@field delivery_id string? listeners and sagas only: a UUID that is the same on every attempt
+---@field call_id string? in a saga's compensation: the id of the call or command that it undoes
 ---@field dialect "sqlite" | "postgres" | "mysql" | "h2" | "hsqldb" "mysql" includes MariaDB
 ---@field log moontide.Log writes log lines
 local Ctx = {} -- luacheck: ignore 241
@@ -325,6 +326,7 @@ function moontide.listener(name) end
 ---@field id string the result of the declaration's `id`, as text
 ---@field state table change it in place or assign a new table
 ---@field history? moontide.SagaStepRow[] only for a saga with steps
+---@field results table<string, any> with steps: what each step's `call` has returned
 local Saga = {} -- luacheck: ignore 241
 
 --- Sets a deadline, or moves the one with this name. A deadline set by a deadline handler is
@@ -391,8 +393,16 @@ function Saga:complete() end
 
 ---@alias moontide.StepMessage fun(saga: moontide.Saga, event: moontide.Event?, ctx: moontide.Ctx): table
 
+--- Calls a service, in a job. It returns the step's result or `moontide.reject(reason)`. An error is retried.
+---@alias moontide.StepCall fun(message: table, ctx: moontide.Ctx): any
+
 ---@class moontide.Compensation
----@field command string type of the message that undoes the step
+---@field command? string type of the message that undoes the step; required without `call`
+---@field call? moontide.StepCall in place of `to`, `command` and `succeeds`
+---@field concurrency? integer with `call`: the most calls that run at once over all hosts
+---@field rate? number | string with `call`: the most attempts that start, such as "10/s"
+---@field throttle? boolean with `call`: status 429 slows the calls down
+---@field retry? moontide.Retry with `call`: the delays between attempts; default: the saga's
 ---@field succeeds? string | string[] the reply types that confirm it; required with a publisher
 ---@field aggregate? string a local aggregate, in place of `to`
 ---@field id? fun(saga: moontide.Saga): string the aggregate's id
@@ -405,7 +415,12 @@ function Saga:complete() end
 ---@field to? string publisher
 ---@field aggregate? string a local aggregate, in place of `to`
 ---@field id? fun(saga: moontide.Saga): string the aggregate's id
----@field command string type of the message
+---@field command? string type of the message; required without `call`
+---@field call? moontide.StepCall in place of `to`, `command` and the reply types
+---@field concurrency? integer with `call`: the most calls that run at once over all hosts
+---@field rate? number | string with `call`: the most attempts that start, such as "10/s"
+---@field throttle? boolean with `call`: status 429 slows the calls down
+---@field retry? moontide.Retry with `call`: the delays between attempts; default: the saga's
 ---@field message? moontide.StepMessage returns the payload
 ---@field succeeds? string | string[] success reply types; if omitted, the step is done once staged
 ---@field fails? string | string[] failure reply types
