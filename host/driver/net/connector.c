@@ -226,6 +226,8 @@ void connector_publish(struct connector *connector,
         return;
     expect(connector, timeout_us);
     status = ensure_session(connector, batch.deadline, &diag);
+    for (size_t i = 0; i < batch.count; i++)
+        batch.sends[i].result->unsent = status != STATUS_OK;
     if (status == STATUS_OK)
         status = connector->transport->publish(connector->session, &batch,
                                                &diag);

@@ -54,6 +54,9 @@ enum connector_doubt {
 struct connector_result {
     enum connector_outcome outcome;
     enum connector_doubt doubt;
+    /** No part of the message has left this process. Without this flag, the
+     * destination may have acted on the message, whatever the outcome is. */
+    bool unsent;
     int64_t retry_after_us; /* from Retry-After; 0: none */
     /** NULL when sent. Otherwise UTF-8, under 500 bytes and free of secrets. */
     const char *error;

@@ -49,6 +49,9 @@ struct relay_outcome {
     /* Rows to make pending again, without counting the attempt. */
     struct text *released;
     size_t nreleased;
+    /* For each of those rows, the error of a send that may have arrived, or
+     * NULL. Such rows come first. */
+    const char **unconfirmed;
     struct relay_failure *failed;
     size_t nfailed;
 };

@@ -202,6 +202,7 @@ static void start(struct http *http, struct transport_batch *batch,
                      transport_left_ms(endpoint, batch->deadline) + 1L);
     curl_once_arm(&request->once, &http->pool, request->curl, endpoint->tls);
     curl_multi_add_handle(http->multi, request->curl);
+    send->result->unsent = false;
     http->active++;
 }
 
@@ -274,6 +275,7 @@ static bool finish(struct http *http, struct transport_batch *batch, CURL *curl,
         request->send->result->retry_after_us = retry_after * CLOCK_SECOND;
     doubt = retry_after > 0 ? CONNECTOR_DOUBT_NONE : doubt_of(status);
     request->send->result->doubt = doubt;
+    request->send->result->unsent = !request->once.sent;
     transport_set_outcome(batch, request->send, outcome,
                           request->error[0] != '\0' ? request->error
                                                     : curl_easy_strerror(code));
@@ -294,6 +296,8 @@ static enum status http_publish(void *session, struct transport_batch *batch,
     size_t next = 0, end = batch->count;
 
     http->refusals = 0;
+    for (size_t i = 0; i < batch->count; i++)
+        batch->sends[i].result->unsent = true;
     while (next < end || http->active > 0) {
         bool freed = false;
         CURLMsg *done;

@@ -130,6 +130,32 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
     return db_end(source->db, status, diag);
 }
 
+static bool is_same(const char *a, const char *b)
+{
+    return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
+}
+
+/* Consecutive rows with the same error share a statement. */
+static enum status release(struct db *db, struct db_value token,
+                           const struct relay_outcome *outcome,
+                           struct diag *diag)
+{
+    const char *const *errors = outcome->unconfirmed;
+    enum status status = STATUS_OK;
+
+    for (size_t first = 0, end = 0;
+         status == STATUS_OK && first < outcome->nreleased; first = end) {
+        while (end < outcome->nreleased && is_same(errors[first], errors[end]))
+            end++;
+        status = db_write(db,
+                          SQL(OUTBOX_RELEASE,
+                              db_texts(outcome->released + first, end - first),
+                              token, db_string(errors[first])),
+                          diag);
+    }
+    return status;
+}
+
 static enum status store_outcomes(void *self, const struct relay_claim *claim,
                                   const struct relay_outcome *outcome,
                                   struct diag *diag)
@@ -138,15 +164,12 @@ static enum status store_outcomes(void *self, const struct relay_claim *claim,
     const struct db_value token = db_uuid(claim->token);
     const struct db_value sent[] = {db_texts(outcome->sent, outcome->nsent),
                                     token, db_timestamp(claim->now)};
-    const struct db_value released[] = {
-        db_texts(outcome->released, outcome->nreleased), token};
     enum status status = db_begin(source->db, diag);
 
     if (status == STATUS_OK && outcome->nsent > 0)
         status = db_write(source->db, DB_BIND_ALL(SQL_OUTBOX_SENT, sent), diag);
-    if (status == STATUS_OK && outcome->nreleased > 0)
-        status = db_write(source->db, DB_BIND_ALL(SQL_OUTBOX_RELEASE, released),
-                          diag);
+    if (status == STATUS_OK)
+        status = release(source->db, token, outcome, diag);
     for (size_t i = 0; status == STATUS_OK && i < outcome->nfailed; i++) {
         const struct relay_failure *failure = &outcome->failed[i];
         const struct db_value params[] = {

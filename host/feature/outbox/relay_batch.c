@@ -146,6 +146,26 @@ static void log_failure(const struct relay_batch *batch,
                   publisher->retry.attempts, failure.error);
 }
 
+/* Adds the rows whose attempt does not count, and whose send has or has not
+ * begun. */
+static void release(const struct relay_batch *batch, bool begun,
+                    struct relay_outcome *outcome)
+{
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct relay_item *item = &batch->items[i];
+        const struct delivery *delivery = &item->delivery;
+
+        if (!item->claimed || delivery->begun != begun ||
+            delivery->result.outcome == CONNECTOR_SENT ||
+            delivery_failed(delivery))
+            continue;
+        outcome->unconfirmed[outcome->nreleased] = begun
+                                                       ? delivery->result.error
+                                                       : NULL;
+        outcome->released[outcome->nreleased++] = item->row->id;
+    }
+}
+
 enum status relay_batch_store_outcomes(struct relay_batch *batch, int64_t now,
                                        int64_t *sent, struct diag *diag)
 {
@@ -154,6 +174,8 @@ enum status relay_batch_store_outcomes(struct relay_batch *batch, int64_t now,
     struct relay_outcome outcome = {
         .sent = arena_alloc(&arena, count * sizeof(*outcome.sent)),
         .released = arena_alloc(&arena, count * sizeof(*outcome.released)),
+        .unconfirmed = arena_alloc(&arena,
+                                   count * sizeof(*outcome.unconfirmed)),
         .failed = arena_alloc(&arena, count * sizeof(*outcome.failed)),
     };
     enum status status;
@@ -169,9 +191,9 @@ enum status relay_batch_store_outcomes(struct relay_batch *batch, int64_t now,
         relay_window_hold(batch->window, item->row->key);
         if (delivery_failed(&item->delivery))
             outcome.failed[outcome.nfailed++] = failure_of(batch, item);
-        else if (item->claimed)
-            outcome.released[outcome.nreleased++] = item->row->id;
     }
+    release(batch, true, &outcome);
+    release(batch, false, &outcome);
     status = batch->source.ops->store_outcomes(batch->source.self,
                                                &batch->claim, &outcome, diag);
     arena_free(&arena);

@@ -257,7 +257,8 @@ static void call_function(struct sender *sender, struct wave *wave,
     for (size_t i = 0; i < wave->count; i++) {
         struct connector_result *result = &wave->results[i];
 
-        *result = (struct connector_result){.outcome = CONNECTOR_UNTRIED};
+        *result = (struct connector_result){.outcome = CONNECTOR_UNTRIED,
+                                            .unsent = true};
         if (!go)
             continue;
         *result = function->send(function->self, sender_publisher(sender)->name,
@@ -388,6 +389,7 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
             size_t place = wave.places[i];
 
             deliveries[place]->result = wave.results[i];
+            deliveries[place]->begun = !wave.results[i].unsent;
             deliveries[place]->unanswered &= wave.results[i].outcome ==
                                              CONNECTOR_OUTAGE;
             if (wave.results[i].outcome == CONNECTOR_SENT &&

@@ -24,6 +24,7 @@ struct delivery {
     struct cloudevent event;
     struct connector_result result;
     bool unanswered; /* its OUTAGE is a timeout while nothing else succeeded */
+    bool begun;      /* it may have arrived, even if its outcome is UNTRIED */
 };
 
 /** Replaces the connector: a Lua function, or the testing kit. */
