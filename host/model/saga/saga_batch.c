@@ -9,6 +9,7 @@
 #include "model/saga/saga_restart.h"
 #include "model/saga/saga_revision.h"
 #include "model/saga/saga_round.h"
+#include "model/saga/saga_stray.h"
 
 /* Tag for statements that do not come from a handler. */
 #define TAG_OWN INT64_MAX
@@ -76,7 +77,7 @@ enum status saga_batch_open_state(struct saga_batch *b, struct diag *diag)
 void saga_batch_begin(struct saga_batch *b, const struct unit *units,
                       size_t count)
 {
-    b->nslots = 0;
+    b->nslots = b->nstrays = 0;
     b->is_woken = false;
     for (size_t i = 0; i < count; i++)
         b->is_woken |= units[i].deadline != NULL &&
@@ -363,6 +364,7 @@ enum status saga_batch_run(struct saga_batch *b, struct db *db, size_t unit,
 {
     struct unit_run run = {b, slot, work, arg};
     struct saga_slot before = b->slots[slot];
+    const size_t nstrays = b->nstrays;
     enum status status;
 
     effects_call_begin(b->effects, unit, b->options.declaration,
@@ -377,6 +379,7 @@ enum status saga_batch_run(struct saga_batch *b, struct db *db, size_t unit,
     saga_deadlines_call_undo(b->deadlines);
     saga_association_undo(b);
     b->slots[slot] = before;
+    b->nstrays = nstrays;
     /* the script's copy of the state is undefined */
     b->slots[slot].held = false;
     return status;
@@ -446,12 +449,15 @@ enum status saga_batch_finish(struct saga_batch *b, struct db *db,
 {
     enum status status = handler_sql_send(b->sql, diag);
 
-    if (status == STATUS_OK && has_restarts(b)) {
+    if (status == STATUS_OK)
+        status = saga_stray_queue(b, db, diag);
+    if (status == STATUS_OK && (b->nstrays > 0 || has_restarts(b)))
         status = effects_unit_flush(db, b->options.time_limit, where_of, b,
                                     failure, diag);
-        if (status == STATUS_OK)
-            status = saga_restart_save(b, db, diag);
-    }
+    if (status == STATUS_OK)
+        saga_stray_note(b);
+    if (status == STATUS_OK && has_restarts(b))
+        status = saga_restart_save(b, db, diag);
     if (status == STATUS_OK)
         status = save(b, db, diag);
     if (status == STATUS_OK)

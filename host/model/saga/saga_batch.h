@@ -83,6 +83,8 @@ struct saga_batch {
     struct saga_associations associations;
     struct map request_ids;        /* command id -> place in `requests` */
     struct saga_request *requests; /* model/saga/saga_request.c */
+    struct saga_stray *strays;     /* model/saga/saga_stray.c */
+    size_t nstrays;
 };
 
 /** Everything in `options` is borrowed and must outlive the batch. */

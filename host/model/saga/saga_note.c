@@ -1,19 +1,30 @@
 #include "model/saga/saga_note.h"
 
 #include "model/effect/effect_note.h"
+#include "model/saga/saga_stray.h"
 
 void saga_note_ignored(struct saga_batch *b, const struct handler_call *call,
                        struct text type, const char *why)
 {
     const struct text named = outgoing_member(
         &b->arena, call->message->metadata, "command_id");
+    struct buffer sentence = BUFFER_EMPTY;
     char id[UUID_TEXT_LEN + 1];
+    struct uuid command;
 
+    if (b->options.effects.notes == NULL)
+        return;
     uuid_format(&call->message->id, id);
-    effect_note(b->effects, NOTE_REPLY_IGNORED, type,
-                "saga '%.*s' ignored the reply '%.*s': %s (event %s%s%.*s)",
-                TEXT_ARGS(call->key), TEXT_ARGS(type), why, id,
-                named.len > 0 ? ", command_id " : "", TEXT_ARGS(named));
+    buffer_printf(&sentence,
+                  "saga '%.*s' ignored the reply '%.*s': %s (event %s%s%.*s)",
+                  TEXT_ARGS(call->key), TEXT_ARGS(type), why, id,
+                  named.len > 0 ? ", command_id " : "", TEXT_ARGS(named));
+    if (strcmp(why, SAGA_STEPS_UNKNOWN_ID) == 0 && uuid_parse(named, &command))
+        saga_stray_add(b, call->key, &command, type,
+                       arena_copy(&b->arena, buffer_text(&sentence)));
+    else
+        effect_note(b->effects, NOTE_REPLY_IGNORED, type, "%s", sentence.data);
+    buffer_free(&sentence);
 }
 
 void saga_note_start(struct saga_batch *b, const struct handler_call *call,

@@ -6,7 +6,8 @@
 
 #include "model/saga/saga_batch.h"
 
-/** The call's message, a reply of the declared `type`, changed nothing. */
+/** The call's message, a reply of the declared `type`, changed nothing. A
+ * reply to a saga of another type gets no note (model/saga/saga_stray.h). */
 void saga_note_ignored(struct saga_batch *batch,
                        const struct handler_call *call, struct text type,
                        const char *why);
