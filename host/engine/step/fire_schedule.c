@@ -2,7 +2,8 @@
  * Orders a saga's deadlines after the messages that were stored in time.
  *
  * Invariant: a deadline fires only after its saga has reached, in each source,
- * an end position that was read at or after the due time.
+ * an end position that was read at or after the due time. The host reports no
+ * end while a lock keeps replies from being appended (host_deadlines.h).
  *
  * A "turn" chooses one such reading per source. It waits for the high-water
  * mark and the saga to reach that end, and then fires the deadlines up to the
@@ -115,6 +116,13 @@ bool fire_needs_end(struct consumer *source)
     if (fire_mark_wait(source) >= 0)
         return clock_monotonic() - source->fire.read_at >= READ_AGAIN_US;
     return fire_can(c) && lacks_end(c, source) && due_in(c) <= 0;
+}
+
+bool fire_expects_end(struct consumer *source)
+{
+    const struct consumer *c = sources_first(source);
+
+    return c->fire.yields && !c->fire.has_turn && due_in(c) <= 0;
 }
 
 void fire_end_asked(struct consumer *source)

@@ -49,7 +49,11 @@ bool fire_is_held(const struct consumer *consumer);
 /** Whether the host must read the end of this consumer's source, because a
  * deadline has become due since the last reading, or waits for the mark. */
 bool fire_needs_end(struct consumer *source);
-/** Reports that a thread has been asked for that end. */
+/** Whether the next turn is likely to use an end that is read now, because the
+ * last one has just fired. */
+bool fire_expects_end(struct consumer *source);
+/** Reports that the end will come later: a thread has been asked for it, or the
+ * source cannot be appended to. */
 void fire_end_asked(struct consumer *source);
 /** Reports that the source's mark has an end that was read at or after `at`
  * (deadline_clock). */

@@ -27,6 +27,7 @@ void host_free_consumer(struct host *host, struct host_consumer *hosted)
     host->before.applied += declared->consumer.counters.applied;
     host->before.failed += declared->consumer.counters.failed;
     host->before.fired += declared->consumer.counters.fired;
+    append_lock_free(&hosted->deadlines.lock);
     declared_consumer_free(declared);
 }
 

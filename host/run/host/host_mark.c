@@ -206,6 +206,8 @@ static enum status poll_mark(struct host *host, struct host_topic *topic,
     int64_t began;
     enum status status = host_deadlines_clock(host, &began, diag);
 
+    if (status == STATUS_OK)
+        status = host_deadlines_check_locks(host, topic, diag);
     if (status != STATUS_OK)
         return status;
     topic->announced = false;

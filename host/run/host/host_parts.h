@@ -12,6 +12,7 @@
 #include "base/backoff.h"
 #include "engine/batch/pending_commit.h"
 #include "run/host/host.h"
+#include "run/host/host_deadlines.h"
 #include "run/host/host_hurry.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_live.h"
@@ -47,12 +48,13 @@ struct host_consumer {
     struct declared_consumer declared;
     struct shadow_watch *watch; /* set only for a keyed projection */
     struct host_topic *topic;   /* the consumer's source */
-    size_t lease;               /* index in host_lease.consumers */
-    bool started;               /* registered, with its checkpoints loaded */
-    bool unswitched;            /* its read model topic is not enabled yet */
-    bool added;                 /* new in the latest reload */
-    bool table_in_use;          /* on_change waits for another session */
-    struct diag error;          /* error of the last step */
+    struct host_deadlines deadlines;
+    size_t lease;      /* index in host_lease.consumers */
+    bool started;      /* registered, with its checkpoints loaded */
+    bool unswitched;   /* its read model topic is not enabled yet */
+    bool added;        /* new in the latest reload */
+    bool table_in_use; /* on_change waits for another session */
+    struct diag error; /* error of the last step */
     /* stalled by `error`, which a quick retry cannot fix */
     bool stalled;
     enum status stall_logged; /* the kind of error that was logged, or OK */

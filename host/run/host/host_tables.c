@@ -33,6 +33,7 @@ struct host_table {
     /* The monotonic time, or 0, and the deadline_clock at which a due deadline
      * began to wait for a poll. */
     int64_t end_asked_at, end_time;
+    bool lock_logged;
     struct source_notes noted;
     int64_t noted_at; /* monotonic */
     bool logged[SOURCE_FINDINGS];
@@ -177,10 +178,14 @@ static void publish(struct host *host, struct host_topic *topic)
     mark_watch_log(&topic->watch, &host->app->log);
     if (t->goal < 0 && t->news.polled_at >= t->asked_at)
         t->goal = state->mark.end;
-    if (t->end_asked_at != 0 && t->news.polled_at >= t->end_asked_at) {
+    if (t->end_asked_at != 0 && state->unlocked_at >= t->end_asked_at) {
         t->end_asked_at = 0;
         host_deadlines_end_read(host, topic, t->end_time);
     }
+    if (t->end_asked_at == 0 || state->locked[0] != '\0')
+        append_lock_log(
+            &host->app->log, &(struct log_about){.topic = topic->name},
+            t->end_asked_at != 0 ? state->locked : NULL, &t->lock_logged);
     for (int i = 0; i < SOURCE_FINDINGS; i++) {
         const char *finding = state->findings.text[i];
 
@@ -200,6 +205,8 @@ static enum status ask_for_end(struct host *host, struct host_topic *topic,
     struct host_table *t = topic->table;
     enum status status;
 
+    if (t->end_asked_at != 0) /* a reopened source has forgotten it */
+        source_await_unlocked(t->source, t->end_asked_at);
     if (!host_deadlines_need_end(host, topic))
         return STATUS_OK;
     host_deadlines_end_asked(host, topic);
@@ -209,6 +216,7 @@ static enum status ask_for_end(struct host *host, struct host_topic *topic,
     if (status != STATUS_OK)
         return status;
     t->end_asked_at = clock_monotonic();
+    source_await_unlocked(t->source, t->end_asked_at);
     if (t->news.state.indexed || !host->env.live)
         source_ask(t->source, 0);
     return STATUS_OK;
@@ -418,8 +426,8 @@ static bool is_idle(const struct host_consumer *hosted)
                 clock_monotonic() - t->asked_at > FIRST_NEWS_US);
     if (hosted->stalled && t->goal >= 0)
         return hosted->stalled_until != 0;
-    if (t->goal < 0 || t->end_asked_at != 0 || source_is_awaited(t->source) ||
-        hosted->table_reader.beyond_since != 0)
+    if (t->goal < 0 || (t->end_asked_at != 0 && state->locked[0] == '\0') ||
+        source_is_awaited(t->source) || hosted->table_reader.beyond_since != 0)
         return false;
     if (state->mark.mark < t->goal && state->mark.mark < state->mark.end &&
         (state->settles || t->news.polled_at - t->asked_at < HOLDERS_WAIT_US))

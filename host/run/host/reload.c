@@ -39,6 +39,8 @@ static void follow(struct host_consumer *hosted,
     if (prior == NULL)
         return;
     consumer_inherit(c, &prior->declared.consumer, prior->started);
+    if (prior->deadlines.lock.state != APPEND_LOCK_ABSENT)
+        append_lock_met(&hosted->deadlines.lock);
     if (keeps_halt && strcmp(prior->declared.declaration->version,
                              hosted->declared.declaration->version) == 0)
         consumer_keep_halt(c);

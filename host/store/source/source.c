@@ -279,6 +279,12 @@ void source_ask(struct source *source, int64_t checkpoint)
         source_feed_poll(source->feed, checkpoint, 0);
 }
 
+void source_await_unlocked(struct source *source, int64_t since)
+{
+    if (source->feed != NULL)
+        source_feed_await_unlocked(source->feed, since);
+}
+
 bool source_is_awaited(const struct source *source)
 {
     return source->awaited;

@@ -120,6 +120,10 @@ void source_start(struct source *source, int64_t wait_us);
  * 0. */
 void source_ask(struct source *source, int64_t checkpoint);
 
+/** Makes the polls check for locks that block appends, until the state's
+ * `unlocked_at` has reached the monotonic time `since`. */
+void source_await_unlocked(struct source *source, int64_t since);
+
 /** Whether event_page_read can return this page without waiting. If not, the
  * page is read in the background. True for a topic that is not a source. */
 bool source_is_ready(struct topic *topic, const struct event_filter *filter,

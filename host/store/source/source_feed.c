@@ -5,6 +5,7 @@
 
 #include <pthread.h>
 #include <signal.h>
+#include <stdio.h>
 
 /* A source that takes this long to answer is reported as unavailable. */
 #define SILENCE_SECONDS 20
@@ -40,6 +41,8 @@ struct source_feed {
     int64_t inspected_at; /* monotonic */
     int64_t active_at;    /* monotonic time of the last change, error or job */
     struct source_watched *watched;
+    struct append_lock lock;
+    bool checks; /* the running poll checks the lock first */
 
     bool threaded;
     pthread_t thread;
@@ -47,9 +50,10 @@ struct source_feed {
     pthread_cond_t changed;
     struct source_job *jobs; /* the queue */
     struct source_report report;
-    int64_t poll_at;    /* monotonic time of the next poll */
-    int64_t checkpoint; /* for the next poll */
-    int64_t busy_since; /* monotonic start of the current I/O, or 0 */
+    int64_t poll_at;        /* monotonic time of the next poll */
+    int64_t checkpoint;     /* for the next poll */
+    int64_t unlocked_since; /* see source_await_unlocked */
+    int64_t busy_since;     /* monotonic start of the current I/O, or 0 */
     bool rests, stops, stopped;
     bool orphaned; /* the thread frees the feed */
 };
@@ -128,6 +132,27 @@ static enum status read_chunk(struct source_feed *f, struct source_job *job,
     return status;
 }
 
+static enum status check_lock(struct source_feed *f, struct diag *diag)
+{
+    const struct source_table *table = &f->table;
+    struct source_state *state = &f->mark.state;
+    struct text *names = mem_alloc(table->nparts * sizeof(*names));
+    const int64_t began = clock_monotonic();
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; i < table->nparts; i++)
+        names[i] = text_of(table->parts[i].name);
+    if (table->reader.db != NULL)
+        status = append_lock_check_foreign(&f->lock, table->reader.db, names,
+                                           table->nparts, diag);
+    mem_free(names);
+    if (status == STATUS_OK && f->lock.state == APPEND_LOCK_ABSENT)
+        state->unlocked_at = began;
+    (void)snprintf(state->locked, sizeof(state->locked), "%s",
+                   f->lock.lasts ? f->lock.reason : "");
+    return status;
+}
+
 /* Runs a job, or a poll if `job` is NULL. After any error the feed reconnects,
  * because the tables or the server may have changed. */
 static enum status attempt(struct source_feed *f, struct source_job *job,
@@ -135,6 +160,8 @@ static enum status attempt(struct source_feed *f, struct source_job *job,
 {
     enum status status = connect_source(f, diag);
 
+    if (status == STATUS_OK && job == NULL && f->checks)
+        status = check_lock(f, diag);
     if (status == STATUS_OK && job == NULL)
         status = source_mark_poll(&f->mark, &f->table, checkpoint, diag);
     else if (status == STATUS_OK && job->request.nholes > 0)
@@ -142,6 +169,10 @@ static enum status attempt(struct source_feed *f, struct source_job *job,
                                     diag);
     else if (status == STATUS_OK)
         status = read_chunk(f, job, diag);
+    if (status == STATUS_CONFLICT && db_is_lock_timeout(diag) &&
+        f->table.reader.db != NULL &&
+        append_lock_is_possible(f->table.reader.db))
+        append_lock_met(&f->lock);
     if (status != STATUS_OK)
         source_table_close(&f->table);
     if (status != STATUS_OK && job != NULL)
@@ -258,6 +289,11 @@ static void run_job(struct source_feed *f)
     announce(f, true);
 }
 
+static bool awaits_unlock(const struct source_feed *f)
+{
+    return f->report.state.unlocked_at < f->unlocked_since;
+}
+
 /* Polls quickly while the source changes, and backs off while it is idle. */
 static int64_t next_pause(struct source_feed *f, bool moved, int64_t took)
 {
@@ -271,6 +307,9 @@ static int64_t next_pause(struct source_feed *f, bool moved, int64_t took)
         f->pause_us = o->poll_max_us;
     if (f->report.status != STATUS_OK)
         return RETRY_US;
+    if (f->mark.state.indexed && awaits_unlock(f) &&
+        f->pause_us > APPEND_LOCK_PAUSE_US)
+        return APPEND_LOCK_PAUSE_US;
     if (f->watched != NULL)
         return o->poll_max_us - clock_monotonic() % o->poll_max_us;
     if (f->mark.state.indexed || rest < f->pause_us)
@@ -283,7 +322,8 @@ static void run_poll(struct source_feed *f)
     struct source_report *report = &f->report;
     const struct high_water_mark before = report->state.mark;
     const int64_t began = clock_monotonic(), checkpoint = f->checkpoint;
-    const bool asked = f->poll_at == 0, failed = report->status != STATUS_OK;
+    const bool asked = f->poll_at == 0 || awaits_unlock(f);
+    const bool failed = report->status != STATUS_OK;
     const bool first = report->began == 0;
     struct diag error;
     enum status status;
@@ -291,6 +331,7 @@ static void run_poll(struct source_feed *f)
 
     f->busy_since = began;
     f->poll_at = INT64_MAX;
+    f->checks = awaits_unlock(f);
     pthread_mutex_unlock(&f->mutex);
     if (asked || failed)
         f->active_at = began;
@@ -298,6 +339,7 @@ static void run_poll(struct source_feed *f)
                                 : perform(f, NULL, checkpoint, &error);
     if (status == STATUS_OK && first && f->options.starts_idle)
         status = start_idle(f, began, &error);
+    f->checks = false;
     pthread_mutex_lock(&f->mutex);
     report->began = began;
     report->status = status;
@@ -335,6 +377,7 @@ static void destroy(struct source_feed *f)
     source_table_close(&f->table);
     source_watch_release(f->options.watch);
     source_mark_free(&f->mark);
+    append_lock_free(&f->lock);
     pthread_cond_destroy(&f->changed);
     pthread_mutex_destroy(&f->mutex);
     arena_free(&f->arena);
@@ -484,6 +527,13 @@ void source_feed_start(struct source_feed *f, int64_t wait_us)
     pthread_mutex_lock(&f->mutex);
     while (f->report.began == 0 && wait_until(f, until))
         continue;
+    pthread_mutex_unlock(&f->mutex);
+}
+
+void source_feed_await_unlocked(struct source_feed *f, int64_t since)
+{
+    pthread_mutex_lock(&f->mutex);
+    f->unlocked_since = since;
     pthread_mutex_unlock(&f->mutex);
 }
 

@@ -71,6 +71,8 @@ void source_feed_poll(struct source_feed *feed, int64_t checkpoint,
                       int64_t wait_us);
 /** Likewise, but a feed that starts idle only waits for its first poll. */
 void source_feed_start(struct source_feed *feed, int64_t wait_us);
+/** See source_await_unlocked. */
+void source_feed_await_unlocked(struct source_feed *feed, int64_t since);
 /** Reports an error if the source has not answered for a long time. */
 void source_feed_report(struct source_feed *feed, struct source_report *report);
 

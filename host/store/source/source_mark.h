@@ -10,6 +10,7 @@
 #include "store/source/source_anchor.h"
 #include "store/source/source_archives.h"
 #include "store/source/source_inspect.h"
+#include "store/topic/append_lock.h"
 #include "store/topic/high_water_mark.h"
 
 /** The result of a poll. */
@@ -27,6 +28,10 @@ struct source_state {
     bool complete;
     bool settles; /* the mark only waits for gaps to expire */
     bool indexed;
+    /* The monotonic start of the latest poll that has checked for locks and
+     * found none, and a description of a lasting lock, or "". */
+    int64_t unlocked_at;
+    char locked[APPEND_LOCK_REASON_SIZE];
     struct source_findings findings;
     struct source_doubts doubts; /* the latest of each kind */
     bool saw_all;                /* see source_inspect_visibility */

@@ -165,6 +165,7 @@ enum status source_reader_open(const struct source_place *place,
     *reader = (struct source_reader){
         .ops = &driver_ops,
         .self = self,
+        .db = db,
         .limit = SOURCE_LIMIT,
         .one_writer = db_url_is_embedded(db_url_shown(db)),
     };

@@ -58,6 +58,7 @@ struct source_reader_ops {
 struct source_reader {
     const struct source_reader_ops *ops; /* NULL: closed */
     void *self;
+    struct db *db; /* NULL if the database has no driver */
     enum source_limit limit;
     bool one_writer;   /* transactions that write never overlap */
     bool scans_for_or; /* ranges that are joined by OR cannot use an index */
