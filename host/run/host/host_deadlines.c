@@ -49,10 +49,13 @@ static bool rests(const struct host_deadlines *d)
 
 /* The host may itself wait for the lock when a deadline becomes due, and then
  * wake together with the replies. So it checks after each of its lock timeouts,
- * while the lock can still be found. */
-static bool has_waited(const struct host *host, struct host_consumer *hosted)
+ * while the lock can still be found, and then follows that lock to its end. */
+static bool suspects_lock(const struct host *host, struct host_consumer *hosted)
 {
-    return hosted->deadlines.lock_timeouts != lock_timeouts(host) &&
+    const struct host_deadlines *d = &hosted->deadlines;
+
+    return (d->lock.state != APPEND_LOCK_ABSENT ||
+            d->lock_timeouts != lock_timeouts(host)) &&
            lockable_topic(host, hosted) != NULL;
 }
 
@@ -67,7 +70,8 @@ static enum status check_lock(struct host *host, struct host_consumer *hosted,
 
     d->unlocked = topic == NULL;
     if (topic == NULL || rests(d) ||
-        !(fire_needs_end(c) || fire_expects_end(c) || has_waited(host, hosted)))
+        !(fire_needs_end(c) || fire_expects_end(c) ||
+          suspects_lock(host, hosted)))
         return STATUS_OK;
     filter = declaration_filter(hosted->declared.declaration);
     status = append_lock_check(&d->lock, host->app->db, host->env.names, topic,
@@ -107,7 +111,7 @@ bool host_deadlines_need_end(struct host *host, const struct host_topic *topic)
 
         if (hosted->topic == topic && !rests(&hosted->deadlines) &&
             (fire_needs_end(&hosted->declared.consumer) ||
-             has_waited(host, hosted)))
+             suspects_lock(host, hosted)))
             return true;
     }
     return false;

@@ -194,8 +194,10 @@ static void enter(struct append_lock *lock, enum append_lock_state state)
 {
     const int64_t now = clock_monotonic();
 
-    if (lock->state != state)
+    if (lock->state != state) {
         lock->since = now;
+        lock->prolonged = false;
+    }
     lock->state = state;
     lock->lasts = state == APPEND_LOCK_HELD && now - lock->since >= LASTING_US;
 }
@@ -213,6 +215,11 @@ static enum status follow(struct check *c, struct diag *diag)
     }
     if (lock->state == APPEND_LOCK_ABSENT || lasted < ENDING_MIN_US)
         return STATUS_OK;
+    /* Only the next check shows whether a new blocker lasts. */
+    if (lock->blockers.len > 0 && !lock->prolonged) {
+        lock->prolonged = true;
+        return STATUS_OK;
+    }
     if (!served)
         status = find_waiters(c, &served, diag);
     if (served)

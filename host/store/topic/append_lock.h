@@ -28,8 +28,9 @@ enum append_lock_state {
 /** Starts as all zeros. */
 struct append_lock {
     enum append_lock_state state;
-    int64_t since; /* monotonic time of the last change of `state` */
-    bool lasts;    /* it has been HELD for a second */
+    int64_t since;  /* monotonic time of the last change of `state` */
+    bool lasts;     /* it has been HELD for a second */
+    bool prolonged; /* ENDING has waited once more for a new blocker */
     char reason[APPEND_LOCK_REASON_SIZE];
     struct buffer blockers, waiters; /* as in append_blocker.sql */
     bool denied; /* the database user lacks a privilege for the full check */
