@@ -207,11 +207,18 @@ enum status declared_table_script(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag)
 {
-    enum status status;
+    return declaration->tables_file != NULL && app->settings->schema_create
+               ? declared_table_script_in(app->db, declaration, diag)
+               : STATUS_OK;
+}
 
-    if (declaration->tables_file == NULL || !app->settings->schema_create)
-        return STATUS_OK;
-    status = db_script(app->db, declaration->tables_sql, DB_SCRIPT, diag);
+enum status declared_table_script_in(struct db *db,
+                                     const struct declaration *declaration,
+                                     struct diag *diag)
+{
+    const enum status status = db_script(db, declaration->tables_sql, DB_SCRIPT,
+                                         diag);
+
     if (status != STATUS_PERMANENT)
         return status;
     diag->status = STATUS_CONFIG;

@@ -70,6 +70,11 @@ enum status declared_table_script(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag) MUST_CHECK;
 
+/** The same in any database, for a declaration that has a file. */
+enum status declared_table_script_in(struct db *db,
+                                     const struct declaration *declaration,
+                                     struct diag *diag) MUST_CHECK;
+
 /** Creates a missing table after a failure. Returns true if *status was FAILED
  * because of a missing table that now exists. Otherwise `status` and `diag`
  * change only if creating the table failed. */

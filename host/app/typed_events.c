@@ -1,7 +1,7 @@
 #include "app/typed_events.h"
 
-#include "app/declared_table.h"
 #include "app/feature.h"
+#include "app/listener_files.h"
 #include "app/optional_tables.h"
 #include "model/typed/typed_schema.h"
 
@@ -148,14 +148,13 @@ bool typed_events_are_prepared(const struct application *app,
 enum status typed_events_prepare(struct application *app,
                                  const struct script *script, struct diag *diag)
 {
-    const struct event_types *types = script_event_types(script);
     enum status status;
 
     if (typed_events_are_prepared(app, script))
         return STATUS_OK;
     status = typed_events_create(app, script, diag);
-    for (size_t i = 0; status == STATUS_OK && i < types->nlisteners; i++)
-        status = declared_table_script(app, &types->listeners[i], diag);
+    if (status == STATUS_OK)
+        status = listener_files_run(app, script, diag);
     return status == STATUS_OK ? typed_events_record(app, script, diag)
                                : status;
 }

@@ -3,7 +3,7 @@
 #include "app/declared_table.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/rebuild_trial.h"
-#include "app/rebuild/tables_files.h"
+#include "app/tables_files.h"
 #include "app/typed_events.h"
 #include "base/backoff.h"
 #include "script/value/sql_names.h"
@@ -111,8 +111,10 @@ static enum status create_declared(struct work *w, const struct declaration *d,
     bool exists;
     enum status status;
 
-    if (d->kind != DECLARATION_PROJECTION)
-        return tables_files_create(&w->files, d, diag);
+    if (d->kind != DECLARATION_PROJECTION) {
+        tables_files_add(&w->files, d);
+        return STATUS_OK;
+    }
     status = table_swap_exists(w->db, d->table, &exists, diag);
     if (status != STATUS_OK || exists ||
         declared_table_create(w->setup->app->db, d, diag) == STATUS_OK)
@@ -139,7 +141,8 @@ static enum status create_all(void *arg, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < setup->count; i++)
         if (creates(setup, i))
             status = create_declared(w, setup->items[i].declaration, diag);
-    return status;
+    /* The files come last, because they may use any of those tables. */
+    return status == STATUS_OK ? tables_files_create(&w->files, diag) : status;
 }
 
 static enum status fill(void *arg, struct diag *diag)
@@ -232,7 +235,7 @@ static enum status attempt(struct table_setup *setup, struct diag *diag)
     struct application *app = setup->app;
     struct work w = {.setup = setup,
                      .db = app->db,
-                     .files = {.app = app, .arena = &w.arena},
+                     .files = {.db = app->db, .arena = &w.arena},
                      .renames = {.app = app, .script = setup->script},
                      .objects = {.db = app->db}};
     enum status status = find_work(&w, diag);

@@ -1,19 +1,17 @@
 #include "feature/copy/copy_forecast.h"
 
 #include "app/declared_table.h"
+#include "app/tables_files.h"
 #include "app/typed_events.h"
 #include "driver/db/url.h"
 #include "model/typed/typed_store.h"
 
-static enum status run_files(struct db *model, const struct declaration *list,
-                             size_t count, struct diag *diag)
+static void add_files(struct tables_files *files,
+                      const struct declaration *list, size_t count)
 {
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+    for (size_t i = 0; i < count; i++)
         if (list[i].tables_sql.data != NULL)
-            status = db_script(model, list[i].tables_sql, DB_SCRIPT, diag);
-    return status;
+            tables_files_add(files, &list[i]);
 }
 
 /* Leaves out a table that SQLite refuses, such as one with a wide decimal. */
@@ -31,6 +29,7 @@ static void create_tables(struct copy *c, struct db *model)
     const struct declaration *list = script_declarations(c->to->script, &count);
     const struct typed_env env = typed_events_env(c->to, c->to->script,
                                                   &c->plan.arena);
+    struct tables_files files = {.db = model, .arena = &c->plan.arena};
     struct diag why;
     enum status status;
 
@@ -50,12 +49,11 @@ static void create_tables(struct copy *c, struct db *model)
         }
     }
     /* All or none, because one file can alter the table of another. */
+    add_files(&files, list, count);
+    add_files(&files, env.types->listeners, env.types->nlisteners);
     status = db_begin_schema(model, &why);
     if (status == STATUS_OK)
-        status = run_files(model, list, count, &why);
-    if (status == STATUS_OK)
-        status = run_files(model, env.types->listeners, env.types->nlisteners,
-                           &why);
+        status = tables_files_create(&files, &why);
     keep_if(model, status);
 }
 

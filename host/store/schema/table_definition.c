@@ -50,13 +50,19 @@ bool table_definition_statement(struct text *rest, const char *dialect,
                                 struct table_statement *s)
 {
     struct text token, kind = TEXT_NONE, last = TEXT_NONE;
+    bool in_body = false;
 
     *s = (struct table_statement){.sql = *rest};
     if (rest->len == 0)
         return false;
     for (size_t n = 0; sql_scan_next(rest, dialect, &token);
          n++, last = token) {
-        if (is_word(token, ";")) {
+        /* The body of a trigger has semicolons, and ends with "; END". */
+        if (is_word(kind, "TRIGGER") && is_word(token, "BEGIN"))
+            in_body = true;
+        if (is_word(last, ";") && is_word(token, "END"))
+            in_body = false;
+        if (is_word(token, ";") && !in_body) {
             s->sql.len -= rest->len;
             return true;
         }
