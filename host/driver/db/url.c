@@ -16,12 +16,16 @@
 static const struct {
     const char *prefix;
     const char *dialect;
+    const char *kind;
     bool single_process;
 } forms[] = {
-    {FILE_PREFIX, "sqlite", true},      {"postgresql://", "postgres", false},
-    {"postgres://", "postgres", false}, {"mysql://", "mysql", false},
-    {"mariadb://", "mysql", false},     {"jdbc:h2:", "h2", true},
-    {"jdbc:hsqldb:", "hsqldb", true},
+    {FILE_PREFIX, "sqlite", "SQLite", true},
+    {"postgresql://", "postgres", "PostgreSQL", false},
+    {"postgres://", "postgres", "PostgreSQL", false},
+    {"mysql://", "mysql", "MariaDB or MySQL", false},
+    {"mariadb://", "mysql", "MariaDB or MySQL", false},
+    {"jdbc:h2:", "h2", "H2", true},
+    {"jdbc:hsqldb:", "hsqldb", "HSQLDB", true},
 };
 
 static int form_of(const char *url)
@@ -38,6 +42,13 @@ const char *db_url_dialect(const char *url)
     int form = form_of(url);
 
     return form >= 0 ? forms[form].dialect : NULL;
+}
+
+const char *db_url_kind(const char *url)
+{
+    int form = form_of(url);
+
+    return form >= 0 ? forms[form].kind : NULL;
 }
 
 bool db_url_is_ambiguous(const char *url)

@@ -34,6 +34,9 @@
 /** Folder under sql/ of the URL's dialect, or NULL when the form is unknown. */
 const char *db_url_dialect(const char *url);
 
+/** The product's name for messages, or NULL when the form is unknown. */
+const char *db_url_kind(const char *url);
+
 /** Whether a server at this URL can have another dialect than db_url_dialect.
  */
 bool db_url_is_ambiguous(const char *url);

@@ -249,6 +249,9 @@ static const struct cli_option dead_letters_options[] = {
 };
 
 static const struct cli_option test_options[] = {
+    {.name = "database",
+     .argument = "URL",
+     .doc = "run the specs on this server (default: DATABASE_URL)"},
     {.name = "coverage",
      .doc = "print the line coverage of the scripts and write lcov.info"},
     {.name = "lcov",
@@ -745,7 +748,7 @@ const struct cli_subcommand cli_subcommands[] = {
      .doc = "run the specs with busted and the host's Lua runtime",
      .details =
          "Other ARGS are passed to busted; the default path is spec/. Put "
-         "global options before `test`. The exit status is busted's, "
+         "other global options before `test`. The exit status is busted's, "
          "and finding no tests is a failure.",
      .options = test_options,
      .max_args = CLI_MANY,

@@ -1,5 +1,8 @@
 #include "front/cli/dev/dev_specs.h"
 
+#include "driver/db/url.h"
+#include "front/cli/develop/test.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <spawn.h>
@@ -7,15 +10,16 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* The specs must not reach a database that `dev` ignores. */
-static char **environment(struct arena *arena)
+/* The specs must not reach a database that `dev` ignores, nor its file. They
+ * use the server of --database, whose password the arguments would show. */
+static char **environment(const char *database, struct arena *arena)
 {
     size_t count = 0, kept = 0;
     char **list;
 
     while (environ[count] != NULL)
         count++;
-    list = arena_alloc_zero(arena, (count + 1) * sizeof(*list));
+    list = arena_alloc_zero(arena, (count + 2) * sizeof(*list));
     for (size_t i = 0; i < count; i++) {
         const struct text name = {environ[i], strcspn(environ[i], "=")};
 
@@ -23,10 +27,17 @@ static char **environment(struct arena *arena)
             !text_equal(name, TEXT_LITERAL("MOONTIDE_DATABASE")))
             list[kept++] = environ[i];
     }
+    if (database != NULL && !db_url_is_embedded(database)) {
+        struct buffer entry = BUFFER_EMPTY;
+
+        buffer_printf(&entry, "DATABASE_URL=%s", database);
+        list[kept] = (char *)arena_string(arena, buffer_text(&entry));
+        buffer_free(&entry);
+    }
     return list;
 }
 
-static int spawn(struct dev_specs *specs, const char *folder)
+static int spawn(struct dev_specs *specs, const struct dev_screen *screen)
 {
     char *arguments[] = {"moontide", "test", NULL};
     struct arena arena = ARENA_EMPTY;
@@ -38,9 +49,10 @@ static int spawn(struct dev_specs *specs, const char *folder)
                                      O_RDONLY, 0);
     posix_spawn_file_actions_adddup2(&files, specs->output, STDOUT_FILENO);
     posix_spawn_file_actions_adddup2(&files, specs->output, STDERR_FILENO);
-    posix_spawn_file_actions_addchdir_np(&files, folder);
+    posix_spawn_file_actions_addchdir_np(&files, screen->folder);
     failure = posix_spawn(&specs->pid, "/proc/self/exe", &files, NULL,
-                          arguments, environment(&arena));
+                          arguments,
+                          environment(screen->cli->database, &arena));
     posix_spawn_file_actions_destroy(&files);
     arena_free(&arena);
     if (failure != 0) {
@@ -56,7 +68,7 @@ void dev_specs_start(struct dev_specs *specs, struct dev_screen *screen)
 
     dev_specs_stop(specs);
     specs->output = memfd_create("moontide-specs", MFD_CLOEXEC);
-    failure = specs->output < 0 ? errno : spawn(specs, screen->folder);
+    failure = specs->output < 0 ? errno : spawn(specs, screen);
     if (failure != 0)
         dev_screen_say(screen, DEV_ERROR, "error: cannot start the specs: %s",
                        strerror(failure));
@@ -76,7 +88,13 @@ void dev_specs_report(struct dev_specs *specs, struct dev_screen *screen)
                           (off_t)output.len)) > 0)
         buffer_append(&output, bytes, (size_t)count);
     text = buffer_text(&output).data;
-    /* The first line has a character for each spec. */
+    if (strncmp(text, TEST_DATABASE_LINE, strlen(TEST_DATABASE_LINE)) == 0) {
+        const int len = (int)strcspn(text, "\n");
+
+        dev_screen_say(screen, DEV_PLAIN, "specs %.*s", len, text);
+        text += len + (text[len] != '\0');
+    }
+    /* The next line has a character for each spec. */
     if (text[strspn(text, "+-*.")] == '\n')
         text = strchr(text, '\n') + 1;
     dev_screen_say(screen, result == 0 ? DEV_PLAIN : DEV_ERROR, "specs %s: %s",

@@ -2,6 +2,7 @@
 
 #include "app/application.h"
 #include "base/memory.h"
+#include "driver/db/url.h"
 #include "front/cli/develop/test_watch.h"
 #include "front/cli/lua_runtime.h"
 
@@ -54,6 +55,19 @@ static enum status pass_database(const char *database, struct diag *diag)
         return diag_set(diag, STATUS_FAILED, "cannot set DATABASE_URL: %s",
                         strerror(errno));
     return STATUS_OK;
+}
+
+/* A spec that passes on SQLite may fail on a server. The URL is not shown,
+ * because it may hold a password. */
+static void print_database(const struct cli *cli)
+{
+    const char *url = cli->database != NULL ? cli->database
+                                            : getenv("DATABASE_URL");
+    const char *kind = db_url_kind(
+        url != NULL && *url != '\0' ? url : DB_URL_DEFAULT);
+
+    if (kind != NULL && !cli->quiet)
+        fprintf(cli->err, TEST_DATABASE_LINE "%s\n", kind);
 }
 
 /* Pushes the options as lua/moontide/specs_probe.lua describes them. */
@@ -149,7 +163,7 @@ static bool take_value(const struct cli *cli, int *at, const char *name,
 }
 
 /* Takes the subcommand's own options, and leaves all others to busted. */
-static enum status take_options(const struct cli *cli, struct test_run *run,
+static enum status take_options(struct cli *cli, struct test_run *run,
                                 struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -168,6 +182,9 @@ static enum status take_options(const struct cli *cli, struct test_run *run,
         } else if (take_value(cli, &i, "--lcov", &run->coverage)) {
             if (run->coverage[0] == '\0')
                 status = diag_set(diag, STATUS_USAGE, "--lcov needs a file");
+        } else if (take_value(cli, &i, "--database", &cli->database)) {
+            if (cli->database[0] == '\0')
+                status = diag_set(diag, STATUS_USAGE, "--database needs a URL");
         } else if (take_value(cli, &i, "--break", &value)) {
             status = test_check_break(value, diag);
             add_break(run, value);
@@ -229,8 +246,10 @@ static enum status start(struct cli *cli, struct test_run *run,
     const struct settings *settings;
     enum status status = cli_settings(cli, &settings, diag);
 
-    if (status == STATUS_OK && run->letter == NULL)
+    if (status == STATUS_OK && run->letter == NULL) {
+        print_database(cli);
         print_warnings(cli, settings, &run->warned);
+    }
     if (status == STATUS_OK)
         status = enter_folder(cli->config, diag);
     if (status == STATUS_OK)
