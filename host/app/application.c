@@ -280,8 +280,11 @@ static enum status open_database(struct application *app, unsigned needs,
     schema.log = &app->log;
     /* A worker that joins a running host must not create a SQLite file: the
      * host's own file may have been moved away. */
-    status = connect_to(settings, creates && (needs & APPLICATION_HOST) == 0,
-                        needs, &app->db, diag);
+    status = app->db != NULL
+                 ? STATUS_OK
+                 : connect_to(settings,
+                              creates && (needs & APPLICATION_HOST) == 0, needs,
+                              &app->db, diag);
     if (status != STATUS_OK)
         return status;
     status = creates ? schema_prepare(app->db, &schema, diag)

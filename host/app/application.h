@@ -98,7 +98,8 @@ enum status application_load(const struct settings *settings, unsigned needs,
                              struct diag *diag) MUST_CHECK;
 /**
  * Completes the opening after application_load, with the same needs. A failure
- * leaves the application unchanged, so the call may be repeated.
+ * leaves the application unchanged, so the call may be repeated. If the caller
+ * has set app->db, that connection is used, and a failure closes it.
  */
 enum status application_reach(struct application *app, unsigned needs,
                               struct diag *diag) MUST_CHECK;

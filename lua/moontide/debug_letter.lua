@@ -1,5 +1,6 @@
 --- `moontide dead-letters debug`: applies an exported dead letter to a scratch
 -- database under the debugger.
+local databases = require "moontide.testing_databases"
 local reader = require "moontide.testing_config"
 local specs_probe = require "moontide.specs_probe"
 local testing = require "moontide.testing"
@@ -24,6 +25,7 @@ end
 return function(options, fields)
   local probe = specs_probe.start(options, true)
   local letter = assert(loadstring("return {" .. fields .. "}", "=letter"))()
+  databases.begin(false)
   local host = open_host(options, letter)
   io.stderr:write(("applying message %d to '%s' in a scratch database; `help` lists the commands\n")
     :format(letter.message.position, letter.consumer))

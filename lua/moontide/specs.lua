@@ -67,6 +67,7 @@ return function(options)
   local given = arg
   rawset(_G, "arg", { [0] = given[0], "--ignore-lua", unpack(given) })
 
+  databases.begin(true)
   local probe = specs_probe.start(options)
   local count = count_tests(probe)
   -- busted takes its name from the file of the caller, and this must be no

@@ -27,6 +27,18 @@ for _, part in ipairs { "host", "command", "operations" } do
   for name, method in pairs(require("moontide.testing_" .. part)) do Host[name] = method end
 end
 
+-- These methods run SQL of the spec or of its scripts.
+for _, name in ipairs {
+  "run", "query", "run_query", "emit", "command", "decide", "deliver", "redeliver", "restart", "reload", "rebuild",
+  "reproduce",
+} do
+  local method = Host[name]
+  Host[name] = function(self, ...)
+    databases.hide(self.database)
+    return method(self, ...)
+  end
+end
+
 -- Whether the file in DATABASE_URL was checked, and the values of `configure`.
 local checked, configured = false, reader.configured
 
@@ -92,10 +104,8 @@ end
 local function fresh_database(settings)
   local url = os.getenv "DATABASE_URL"
   if url == nil or url == "" then return "sqlite::memory:" end
-  local fresh = core.scratch(url)
-  if fresh ~= url then
-    databases.add(fresh, core.drop_scratch)
-  elseif spares(url, settings) then
+  local fresh = databases.create(url)
+  if not fresh and spares(url, settings) then
     local path = os.tmpname()
     fresh = "sqlite:" .. path
     databases.add(fresh, function()
@@ -105,7 +115,7 @@ local function fresh_database(settings)
       end
     end)
   end
-  return fresh
+  return fresh or url
 end
 
 --- database(): the URL of a fresh database: on the server that DATABASE_URL
@@ -143,12 +153,13 @@ function testing.host(options)
   settings.database = settings.database or fresh_database(settings)
   settings.log = merge({ level = "error" }, settings.log or {})
   local host = setmetatable({
-    core = at_spec(core.host, settings, app, now ~= nil),
+    core = databases.open(settings.database, function(handle)
+      return at_spec(core.host, settings, app, now ~= nil, handle)
+    end),
     database = settings.database,
     frozen = now ~= nil,
     own = {}, -- the positions of the events of the spec's own commands
   }, Host)
-  databases.use(host.database, host.core)
   warn_if_used(host)
   if now ~= nil then
     host.core:freeze(now)
@@ -159,7 +170,7 @@ end
 
 function Host:close()
   self.core:close()
-  databases.drop(self.database)
+  databases.release(self.core)
 end
 
 --- stream(aggregate, id, events): the events with their stream, for project.

@@ -139,7 +139,11 @@ enum status db_reopen(struct db *db, struct diag *diag)
     db_core_ended(db);
     db_core_lose(db);
     renew(db->renewal, db->url.data, &url);
-    status = db->driver->reconnect(db->session, url.data, diag);
+    /* A spec only pretends that the connection is lost. */
+    status = db->vouched && db->driver->renew != NULL &&
+                     db->driver->renew(db->session, diag) == STATUS_OK
+                 ? STATUS_OK
+                 : db->driver->reconnect(db->session, url.data, diag);
     buffer_free(&url);
     db->lost = false;
     if (status == STATUS_OK && db->check != NULL &&

@@ -63,6 +63,14 @@ bool db_lend_end(struct db *owner, struct db *borrower)
     return !owner->lost;
 }
 
+enum status db_lend_renew(struct db *owner, struct diag *diag)
+{
+    if (!owner->lost && owner->driver->renew != NULL &&
+        owner->driver->renew(owner->session, diag) == STATUS_OK)
+        return STATUS_OK;
+    return db_reopen(owner, diag);
+}
+
 static uint64_t inode_of(int fd)
 {
     struct stat about;

@@ -24,6 +24,8 @@ enum status db_lend(struct db *owner, struct db *borrower,
                     struct diag *diag) MUST_CHECK;
 /** Rolls back, and moves the connection back. Returns false if it is lost. */
 bool db_lend_end(struct db *owner, struct db *borrower);
+/** Makes the owner's session like a new one, and reconnects if necessary. */
+enum status db_lend_renew(struct db *owner, struct diag *diag) MUST_CHECK;
 
 struct db_lend_socket db_lend_socket_of(const struct db *db);
 /** Whether neither side has closed the socket. It sends nothing, and another

@@ -77,6 +77,11 @@ struct db_driver {
      * Optional: NULL for file databases. */
     enum status (*scratch)(const char *url, struct buffer *out,
                            struct diag *diag);
+    /** Appends the URL of a database of driver/db/scratch_run.h. `path` is its
+     * name, and then the rest of its search path with commas. `run` is the
+     * run's name. Optional: NULL without the statements of runs. */
+    void (*scratch_url)(const char *url, const char *path, const char *run,
+                        struct buffer *out);
 
     enum status (*connect)(const struct db_options *options,
                            struct db_session **session, struct diag *diag);
@@ -90,6 +95,11 @@ struct db_driver {
      * transaction and without a round trip. */
     enum status (*busy_timeout)(struct db_session *session, int64_t timeout,
                                 struct diag *diag);
+    /** Undoes what statements have changed in the session. Any failure makes
+     * the core reconnect. Optional: NULL if it must always do so. */
+    enum status (*renew)(struct db_session *session, struct diag *diag);
+    /** Required with `renew`: forgets what it knows of the object `name`. */
+    void (*dropped)(struct db_session *session, const char *name);
     /** See db_server_id. Optional: NULL if the database is a file. */
     uint64_t (*server_id)(const struct db_session *session);
     /** The name of the server's engine, if its locks or its order of commits

@@ -6,6 +6,7 @@
 #include "driver/db/db.h"
 #include "driver/db/url.h"
 #include "front/kit/core_command.h"
+#include "front/kit/core_database.h"
 #include "front/kit/core_inbox.h"
 #include "front/kit/core_operate.h"
 #include "front/kit/core_read.h"
@@ -29,6 +30,7 @@
  * host raises an error. */
 struct box {
     struct test_host *host;
+    int database; /* a reference that keeps its test database alive */
 };
 
 struct test_host *core_module_host(lua_State *L, int arg)
@@ -134,20 +136,26 @@ void core_module_event(lua_State *L, struct append_event *event)
 
 /* --- host methods --------------------------------------------------------- */
 
-/* core.host(configuration, folder[, late]) -> host */
+/* core.host(configuration, folder[, late[, database]]) -> host */
 static int core_host(lua_State *L)
 {
     const char *app_dir = luaL_checkstring(L, 2);
     bool late = lua_toboolean(L, 3) != 0;
+    struct test_database *database = core_database_at(L, 4);
     struct diag diag;
     struct box *box;
 
     luaL_checktype(L, 1, LUA_TTABLE);
     box = lua_newuserdata(L, sizeof(*box));
-    box->host = NULL;
+    *box = (struct box){.database = LUA_NOREF};
     luaL_getmetatable(L, HOST_TYPE);
     lua_setmetatable(L, -2);
-    if (test_host_open(L, 1, app_dir, late, &box->host, &diag) != STATUS_OK)
+    if (database != NULL) {
+        lua_pushvalue(L, 4);
+        box->database = luaL_ref(L, LUA_REGISTRYINDEX);
+    }
+    if (test_host_open(L, 1, app_dir, late, database, &box->host, &diag) !=
+        STATUS_OK)
         return raise_diag(L, &diag);
     return 1;
 }
@@ -158,7 +166,8 @@ static int method_close(lua_State *L)
     struct box *box = luaL_checkudata(L, 1, HOST_TYPE);
 
     test_host_close(box->host);
-    box->host = NULL;
+    luaL_unref(L, LUA_REGISTRYINDEX, box->database);
+    *box = (struct box){.database = LUA_NOREF};
     return 0;
 }
 
@@ -510,26 +519,6 @@ static int core_normalize(lua_State *L)
                               &diag);
 }
 
-/* core.scratch(url) -> URL of an empty database on its server */
-static int core_scratch(lua_State *L)
-{
-    const char *url = luaL_checkstring(L, 1);
-    struct buffer *made = core_module_scratch(L);
-    struct diag diag;
-
-    return core_module_answer(L, db_scratch(url, made, &diag), made, &diag);
-}
-
-/* core.drop_scratch(url): drops a database from core.scratch */
-static int core_drop_scratch(lua_State *L)
-{
-    struct diag diag;
-
-    if (db_scratch_drop(luaL_checkstring(L, 1), &diag) != STATUS_OK)
-        return raise_diag(L, &diag);
-    return 0;
-}
-
 /* host:round_trips() -> those of its connection so far */
 static int method_round_trips(lua_State *L)
 {
@@ -598,9 +587,6 @@ int luaopen_moontide_core(lua_State *L)
     lua_setfield(L, -2, "serve_mocks");
     lua_pushcfunction(L, core_normalize);
     lua_setfield(L, -2, "normalize");
-    lua_pushcfunction(L, core_scratch);
-    lua_setfield(L, -2, "scratch");
-    lua_pushcfunction(L, core_drop_scratch);
-    lua_setfield(L, -2, "drop_scratch");
+    core_database_register(L);
     return 1;
 }

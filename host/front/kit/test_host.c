@@ -24,9 +24,29 @@ static enum status start(struct test_host *host, struct diag *diag)
                                : status;
 }
 
+static enum status reach(struct test_host *host, struct test_database *database,
+                         struct diag *diag)
+{
+    const unsigned needs = APPLICATION_DATABASE | APPLICATION_TABLES;
+    enum status status;
+
+    if (database == NULL)
+        return application_reach(&host->app, needs, diag);
+    status = test_database_reach(database, &host->app, needs, diag);
+    host->database = status == STATUS_OK ? database : NULL;
+    return status;
+}
+
+static void close_application(struct test_host *host)
+{
+    if (host->database != NULL)
+        test_database_give_back(host->database, &host->app);
+    application_close(&host->app);
+}
+
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
-                           bool late, struct test_host **host_out,
-                           struct diag *diag)
+                           bool late, struct test_database *database,
+                           struct test_host **host_out, struct diag *diag)
 {
     struct test_host *host = mem_alloc(sizeof(*host));
     enum status status;
@@ -47,8 +67,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     test_http_install(host->app.http);
     host->app.stand_in = &host->publisher.function;
     host->app.stages_only = true;
-    status = application_reach(&host->app,
-                               APPLICATION_DATABASE | APPLICATION_TABLES, diag);
+    status = reach(host, database, diag);
     if (status == STATUS_OK)
         status = deploy_tables_prepare(&host->app, host->app.script, NULL,
                                        diag);
@@ -63,7 +82,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
 
 fail_host:
     arena_free(&host->sources);
-    application_close(&host->app);
+    close_application(host);
 fail_application:
     settings_free(&host->settings);
 fail_settings:
@@ -78,7 +97,7 @@ void test_host_close(struct test_host *host)
     if (host->host != NULL)
         (void)host_close(host->host, NULL); /* ignore errors while closing */
     test_publisher_free(&host->publisher);
-    application_close(&host->app);
+    close_application(host);
     arena_free(&host->sources);
     settings_free(&host->settings);
     mem_free(host);

@@ -5,6 +5,7 @@
 #ifndef HOST_FRONT_KIT_TEST_HOST_H
 #define HOST_FRONT_KIT_TEST_HOST_H
 
+#include "front/kit/test_database.h"
 #include "front/kit/test_publisher.h"
 #include "run/host/host.h"
 #include "run/host/reload.h"
@@ -13,6 +14,7 @@
 struct test_host {
     struct settings settings; /* owned */
     struct application app;
+    struct test_database *database; /* lends the connection, or NULL */
     struct test_publisher publisher;
     struct arena sources;       /* see test_source_prepare */
     struct host *host;          /* NULL: not opened yet */
@@ -22,10 +24,12 @@ struct test_host {
 /**
  * Opens the application in `app_dir` with the configuration table at stack
  * index `index`. With `late`, the host opens on the first run; opening
- * registers the consumers and retries halted ones.
+ * registers the consumers and retries halted ones. `database` is NULL, or the
+ * configuration's database, which must outlive the host.
  */
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
-                           bool late, struct test_host **host,
+                           bool late, struct test_database *database,
+                           struct test_host **host,
                            struct diag *diag) MUST_CHECK;
 void test_host_close(struct test_host *host); /* NULL is allowed */
 

@@ -1,6 +1,7 @@
 #include "store/schema/keys.h"
 
 #include "driver/db/catalog.h"
+#include "driver/db/db_vouch.h"
 #include "sql_statements.h"
 
 #include <strings.h>
@@ -172,8 +173,11 @@ enum status keys_require(struct db *db, const struct names *names,
                          struct diag *diag)
 {
     struct keys keys = KEYS_EMPTY;
-    enum status status = keys_read(db, &keys, diag);
+    enum status status;
 
+    if (db_vouch_holds(db))
+        return STATUS_OK;
+    status = keys_read(db, &keys, diag);
     for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
         enum table_id like;
         const char *name = names_table(names, i, &like);

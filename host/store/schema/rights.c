@@ -1,6 +1,7 @@
 #include "store/schema/rights.h"
 
 #include "base/json.h"
+#include "driver/db/db_vouch.h"
 #include "sql_statements.h"
 #include "store/schema/fill.h"
 
@@ -32,6 +33,12 @@ struct survey {
 static bool has_statement(struct db *db, enum sql_statement statement)
 {
     return catalog_raw(db_dialect(db), statement).data != NULL;
+}
+
+/* A file database has no privileges. */
+static bool may_lack(struct db *db)
+{
+    return has_statement(db, SQL_RIGHTS_LACKING) && !db_vouch_holds(db);
 }
 
 static enum status each_row(struct survey *s, enum sql_statement statement,
@@ -169,8 +176,7 @@ enum status rights_grants(struct db *db, const char *user,
     struct survey s = {.db = db};
     enum status status;
 
-    /* A file database has no privileges. */
-    if (!has_statement(db, SQL_RIGHTS_LACKING))
+    if (!may_lack(db))
         return STATUS_OK;
     status = db_begin(db, diag);
     if (status == STATUS_OK && user != NULL)
@@ -215,7 +221,7 @@ enum status rights_held(struct db *db, const char *table, unsigned rights,
     struct survey s = {.db = db};
     enum status status = STATUS_OK;
 
-    if (has_statement(db, SQL_RIGHTS_LACKING))
+    if (may_lack(db))
         status = ask(&s, &(struct rights_wanted){table, rights}, 1, diag);
     *held = status == STATUS_OK;
     for (size_t i = 0; i < s.count; i++)

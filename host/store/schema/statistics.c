@@ -1,6 +1,7 @@
 #include "store/schema/statistics.h"
 
 #include "base/memory.h"
+#include "driver/db/db_vouch.h"
 #include "sql_statements.h"
 #include "store/schema/fill.h"
 
@@ -33,7 +34,8 @@ enum status statistics_refresh(struct db *db, const struct names *names,
     int64_t *grown;
     enum status status;
 
-    if (catalog_raw(db_dialect(db), SQL_STATISTICS_LOOK).data == NULL)
+    if (catalog_raw(db_dialect(db), SQL_STATISTICS_LOOK).data == NULL ||
+        db_vouch_holds(db))
         return STATUS_OK;
     tables = mem_alloc(most * sizeof(*tables));
     grown = mem_alloc(most * sizeof(*grown));

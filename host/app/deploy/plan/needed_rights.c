@@ -5,6 +5,7 @@
 #include "app/rebuild/projection_rename.h"
 #include "app/tagging.h"
 #include "app/typed_events.h"
+#include "driver/db/db_vouch.h"
 #include "store/schema/columns.h"
 #include "store/schema/keys.h"
 #include "store/schema/rights.h"
@@ -386,8 +387,12 @@ enum status needed_rights_survey(struct application *app,
     unsigned features = features_of(app, script);
     struct wants w = {.app = app, .columns = COLUMNS_EMPTY};
     bool closes = false;
-    enum status status = db_begin_read(app->db, diag);
+    enum status status;
 
+    *found = (struct needed_rights){.tables = required_tables(features)};
+    if (db_vouch_holds(app->db))
+        return STATUS_OK;
+    status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
         status = columns_read(app->db, &w.columns, diag);
     if (status == STATUS_OK)
@@ -395,7 +400,7 @@ enum status needed_rights_survey(struct application *app,
     if (status == STATUS_OK)
         features |= closing_features(app, features, &closes);
     db_rollback(app->db);
-    *found = (struct needed_rights){.tables = required_tables(features)};
+    found->tables = required_tables(features);
     want(&w, "", RIGHT_SCHEMA, true);
     for (size_t i = 0; i < names_tables(names); i++) {
         enum table_id like;

@@ -2,6 +2,7 @@
 
 #include "app/declared_table.h"
 #include "base/memory.h"
+#include "driver/db/scratch_run.h"
 #include "driver/db/table_rows.h"
 #include "driver/db/url.h"
 #include "engine/core/trial.h"
@@ -13,12 +14,15 @@
 #include "store/schema/schema.h"
 
 #include <ctype.h>
+#include <strings.h>
 
 struct scratch_projection {
     struct application *app;
     struct declaration *declaration; /* a copy, for the current source */
     struct arena arena;
-    struct buffer url; /* URL of the scratch schema on a server */
+    struct buffer url;       /* URL of the scratch schema on a server */
+    struct scratch_run *run; /* owns that schema, or NULL */
+    uint32_t number;         /* of the schema in the run */
     struct db *db;
     struct catalog *catalog;
     struct projection *keyed;
@@ -81,6 +85,20 @@ static enum status unless_refused(const struct scratch_projection *s,
     return diag->status;
 }
 
+static enum status create_scratch(struct scratch_projection *s,
+                                  struct diag *diag)
+{
+    const char *url = s->app->settings->database;
+    enum status status;
+
+    if (!scratch_run_is_possible(url))
+        return db_scratch(url, &s->url, diag);
+    status = scratch_run_open(url, &s->run, diag);
+    return status == STATUS_OK
+               ? scratch_run_create(s->run, &s->number, &s->url, diag)
+               : status;
+}
+
 static enum status connect_scratch(struct scratch_projection *s,
                                    struct diag *diag)
 {
@@ -126,7 +144,7 @@ static enum status connect_keyed(struct scratch_projection *s,
         wide |= d->fields[i].type == FIELD_DECIMAL &&
                 d->fields[i].precision > TEMPORARY_DIGITS;
     if (wide && !db_url_is_embedded(url) &&
-        db_scratch(url, &s->url, diag) != STATUS_OK)
+        create_scratch(s, diag) != STATUS_OK)
         return diag_wrap(
             diag,
             "decimals of more than %d digits are replayed in a scratch schema "
@@ -183,93 +201,6 @@ static enum status reset(struct scratch_projection *s, struct diag *diag)
     return status == STATUS_OK ? status : diag_wrap(diag, "reset");
 }
 
-static enum status open_sql(struct scratch_projection *s, struct diag *diag)
-{
-    const struct declaration *d = s->declaration;
-    const struct application *app = s->app;
-    enum status status = STATUS_OK;
-
-    if (!db_url_is_embedded(app->settings->database)) {
-        if (db_scratch(app->settings->database, &s->url, diag) != STATUS_OK)
-            return diag_wrap(diag, "a SQL projection is replayed in a scratch "
-                                   "schema or database; use --database with a "
-                                   "user who can create one");
-        status = db_rows_each(app->db, SQL(QUALIFIED_NAMES), take_outside, s,
-                              diag);
-    }
-    if (status == STATUS_OK)
-        status = confine(s, d->tables_sql, diag);
-    if (status == STATUS_OK)
-        status = connect_scratch(s, diag);
-    if (status == STATUS_OK)
-        status = check_isolated(s, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (db_script(s->db, d->tables_sql, DB_SCRIPT, diag) != STATUS_OK)
-        return diag_wrap(diag, "%s failed in an empty database",
-                         d->tables_file);
-    s->sql = sql_projection_new(d, script_handler(app->script), s->db, NULL);
-    s->applier = sql_projection_applier(s->sql);
-    *handler_sql_filter(sql_projection_sql(s->sql)) = (struct sql_filter){
-        .guard = confine, .guard_arg = s};
-    return d->resettable ? reset(s, diag) : STATUS_OK;
-}
-
-enum status scratch_projection_open(struct application *app,
-                                    const struct declaration *declaration,
-                                    struct scratch_projection **scratch,
-                                    struct diag *diag)
-{
-    struct scratch_projection *s = mem_alloc(sizeof(*s));
-
-    *scratch = s;
-    s->app = app;
-    s->declaration = arena_alloc(&s->arena, sizeof(*declaration));
-    *s->declaration = *declaration;
-    if (declaration->kind == DECLARATION_PROJECTION)
-        return open_keyed(s, diag);
-    return unless_refused(s, open_sql(s, diag), diag);
-}
-
-void scratch_projection_close(struct scratch_projection *s)
-{
-    struct diag diag;
-
-    if (s == NULL)
-        return;
-    db_close(s->db);
-    projection_free(s->keyed);
-    sql_projection_free(s->sql);
-    if (s->catalog != NULL)
-        catalog_close(s->catalog);
-    if (s->url.len > 0 && db_scratch_drop(s->url.data, &diag) != STATUS_OK)
-        log_write(&s->app->log, LOG_WARN, NULL,
-                  "drop moontide_scratch_* manually: %s", diag.message);
-    buffer_free(&s->url);
-    buffer_free(&s->name);
-    buffer_free(&s->copied);
-    map_free(&s->outside);
-    map_free(&s->tried);
-    arena_free(&s->arena);
-    mem_free(s);
-}
-
-void scratch_projection_select(struct scratch_projection *s,
-                               const struct declaration *source)
-{
-    *s->declaration = *source;
-}
-
-struct db *scratch_projection_db(const struct scratch_projection *s)
-{
-    return s->db;
-}
-
-const char *scratch_projection_copied(const struct scratch_projection *s)
-{
-    return s->copied.data;
-}
-
 static enum status copy_row(void *arg, const struct db_value *row,
                             struct diag *diag)
 {
@@ -312,6 +243,125 @@ static enum status copy_missing_table(struct scratch_projection *s,
         status = db_commit(s->db, NULL, diag);
     return status == STATUS_OK ? status
                                : diag_wrap(diag, "cannot copy table %s", name);
+}
+
+static bool lacks_foreign_table(const struct scratch_projection *s)
+{
+    const char *name = db_missing_table(s->db);
+
+    for (size_t i = 0; i < s->declaration->ntables; i++)
+        if (strcasecmp(s->declaration->tables[i], name) == 0)
+            return false;
+    return *name != '\0';
+}
+
+/* The file may use a table of another declaration, for example in a view. */
+static enum status run_tables_file(struct scratch_projection *s,
+                                   struct diag *diag)
+{
+    enum status status;
+    bool copied;
+
+    do {
+        struct diag ignored;
+
+        copied = false;
+        status = db_script(s->db, s->declaration->tables_sql, DB_SCRIPT, diag);
+        if (status == STATUS_PERMANENT && lacks_foreign_table(s) &&
+            copy_missing_table(s, &s->arena, &copied, &ignored) != STATUS_OK)
+            break;
+    } while (copied);
+    return status;
+}
+
+static enum status open_sql(struct scratch_projection *s, struct diag *diag)
+{
+    const struct declaration *d = s->declaration;
+    const struct application *app = s->app;
+    enum status status = STATUS_OK;
+
+    if (!db_url_is_embedded(app->settings->database)) {
+        if (create_scratch(s, diag) != STATUS_OK)
+            return diag_wrap(diag, "a SQL projection is replayed in a scratch "
+                                   "schema or database; use --database with a "
+                                   "user who can create one");
+        status = db_rows_each(app->db, SQL(QUALIFIED_NAMES), take_outside, s,
+                              diag);
+    }
+    if (status == STATUS_OK)
+        status = confine(s, d->tables_sql, diag);
+    if (status == STATUS_OK)
+        status = connect_scratch(s, diag);
+    if (status == STATUS_OK)
+        status = check_isolated(s, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (run_tables_file(s, diag) != STATUS_OK)
+        return diag_wrap(diag, "%s failed in an empty database",
+                         d->tables_file);
+    s->sql = sql_projection_new(d, script_handler(app->script), s->db, NULL);
+    s->applier = sql_projection_applier(s->sql);
+    *handler_sql_filter(sql_projection_sql(s->sql)) = (struct sql_filter){
+        .guard = confine, .guard_arg = s};
+    return d->resettable ? reset(s, diag) : STATUS_OK;
+}
+
+enum status scratch_projection_open(struct application *app,
+                                    const struct declaration *declaration,
+                                    struct scratch_projection **scratch,
+                                    struct diag *diag)
+{
+    struct scratch_projection *s = mem_alloc(sizeof(*s));
+
+    *scratch = s;
+    s->app = app;
+    s->declaration = arena_alloc(&s->arena, sizeof(*declaration));
+    *s->declaration = *declaration;
+    if (declaration->kind == DECLARATION_PROJECTION)
+        return open_keyed(s, diag);
+    return unless_refused(s, open_sql(s, diag), diag);
+}
+
+void scratch_projection_close(struct scratch_projection *s)
+{
+    struct diag diag;
+
+    if (s == NULL)
+        return;
+    db_close(s->db);
+    projection_free(s->keyed);
+    sql_projection_free(s->sql);
+    if (s->catalog != NULL)
+        catalog_close(s->catalog);
+    if (s->url.len > 0 &&
+        (s->run != NULL ? scratch_run_drop(s->run, s->number, &diag)
+                        : db_scratch_drop(s->url.data, &diag)) != STATUS_OK)
+        log_write(&s->app->log, LOG_WARN, NULL,
+                  "drop moontide_scratch_* manually: %s", diag.message);
+    scratch_run_close(s->run);
+    buffer_free(&s->url);
+    buffer_free(&s->name);
+    buffer_free(&s->copied);
+    map_free(&s->outside);
+    map_free(&s->tried);
+    arena_free(&s->arena);
+    mem_free(s);
+}
+
+void scratch_projection_select(struct scratch_projection *s,
+                               const struct declaration *source)
+{
+    *s->declaration = *source;
+}
+
+struct db *scratch_projection_db(const struct scratch_projection *s)
+{
+    return s->db;
+}
+
+const char *scratch_projection_copied(const struct scratch_projection *s)
+{
+    return s->copied.data;
 }
 
 /* Returns the index at which to split the units. The keys of one message stay

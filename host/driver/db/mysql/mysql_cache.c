@@ -191,6 +191,7 @@ enum status mysql_cache_take(struct db_session *session,
                         "a statement is empty or holds a NUL byte");
     status = mysql_guard(sql->text, sql->origin, false, session->host_tables,
                          diag);
+    mysql_scratch_note(session, sql->text, sql->origin, false);
     if (status == STATUS_OK)
         status = mysql_owed_read(session, diag);
     if (status != STATUS_OK)
@@ -235,16 +236,23 @@ void mysql_cache_drop(struct db_session *session,
     mysql_cache_give(session, statement);
 }
 
-void mysql_cache_clear(struct db_session *session)
+void mysql_cache_drop_naming(struct db_session *session, const char *name)
 {
     for (int i = 0; i < (int)SIZE(MYSQL_STATEMENTS); i++) {
         struct mysql_statement *statement = session->cache[i];
 
-        session->cache[i] = NULL;
-        if (statement == NULL)
+        if (statement == NULL ||
+            (statement->origin == DB_HOST &&
+             strcasestr(statement->text.data, name) == NULL))
             continue;
+        session->cache[i] = NULL;
         statement->cached = false;
         if (!statement->in_use)
             statement_free(statement);
     }
+}
+
+void mysql_cache_clear(struct db_session *session)
+{
+    mysql_cache_drop_naming(session, "");
 }

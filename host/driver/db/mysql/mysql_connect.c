@@ -153,7 +153,7 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
     enum status status;
 
     session->broken = false;
-    session->gone = false;
+    session->gone = session->altered = false;
     session->in_transaction = false;
     session->schema = session->guarded = session->fence_sent = false;
     session->touched = false;

@@ -1,6 +1,7 @@
 #include "driver/db/mysql/mysql_session.h"
 
 #include "base/clock.h"
+#include "driver/db/mysql/mysql_scan.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -9,13 +10,14 @@
 /* Name prefix of scratch databases. No other database is ever dropped. */
 #define PREFIX "moontide_scratch_"
 
-/* Appends the URL with its database replaced. */
-static void write_url(const char *url, const char *database, struct buffer *out)
+void mysql_scratch_url(const char *url, const char *database, const char *run,
+                       struct buffer *out)
 {
     const char *start = strstr(url, "://") + 3;
     const char *end = start + strcspn(start, "/?");
     const char *options = strchr(end, '?');
 
+    (void)run;
     buffer_append(out, url, (size_t)(end - url));
     buffer_printf(out, "/%s", database);
     if (options != NULL)
@@ -34,7 +36,7 @@ static enum status make(struct db_session *session, const char *url,
     (void)snprintf(text, sizeof(text), "CREATE DATABASE \"%s\"", name);
     status = mysql_statement_run(session, text, diag);
     if (status == STATUS_OK)
-        write_url(url, name, out);
+        mysql_scratch_url(url, name, NULL, out);
     return status;
 }
 
@@ -66,4 +68,23 @@ enum status mysql_scratch(const char *url, struct buffer *out,
     status = out != NULL ? make(session, url, out, diag) : drop(session, diag);
     db_mysql_driver.disconnect(session);
     return status;
+}
+
+/* What a script may run changes the session only through variables. */
+void mysql_scratch_note(struct db_session *session, struct text sql,
+                        enum db_origin origin, bool creates)
+{
+    if (origin != DB_HOST && memchr(sql.data, '@', sql.len) != NULL)
+        session->altered = true;
+    if (origin == DB_PERSON &&
+        mysql_guard(sql, DB_SCRIPT, creates, NULL, NULL) != STATUS_OK)
+        session->altered = true;
+}
+
+/* The server's own reset would also close the prepared statements. */
+enum status mysql_scratch_renew(struct db_session *session, struct diag *diag)
+{
+    if (session->altered || session->broken || session->in_transaction)
+        return diag_set(diag, STATUS_REFUSED, "the session is altered or busy");
+    return mysql_statement_run(session, "DO LAST_INSERT_ID(0)", diag);
 }

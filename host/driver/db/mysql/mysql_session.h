@@ -91,6 +91,7 @@ struct db_session {
     int64_t silence;
     const struct catalog_name *host_tables; /* scripts may not write them */
     uint64_t server_id;
+    bool altered; /* see mysql_scratch_note */
     bool galera;
     const char *unproven;   /* see struct db_driver */
     uint64_t packet_max;    /* the server's max_allowed_packet */
@@ -293,6 +294,8 @@ void mysql_cache_give(struct db_session *session,
 void mysql_cache_drop(struct db_session *session,
                       struct mysql_statement *statement);
 void mysql_cache_clear(struct db_session *session);
+/** Drops the scripts' statements, and the host's that contain `name`. */
+void mysql_cache_drop_naming(struct db_session *session, const char *name);
 
 /* --- mysql_param.c -------------------------------------------------------- */
 
@@ -462,5 +465,14 @@ const char *mysql_shape_fits(const struct db_session *session,
  * URL's database instead. */
 enum status mysql_scratch(const char *url, struct buffer *out,
                           struct diag *diag) MUST_CHECK;
+/** Records whether a statement, or with `creates` a part of a script, may leave
+ * state in the session. */
+void mysql_scratch_note(struct db_session *session, struct text sql,
+                        enum db_origin origin, bool creates);
+/** See db_driver.renew and db_driver.scratch_url. */
+enum status mysql_scratch_renew(struct db_session *session,
+                                struct diag *diag) MUST_CHECK;
+void mysql_scratch_url(const char *url, const char *database, const char *run,
+                       struct buffer *out);
 
 #endif

@@ -270,6 +270,7 @@ static enum status run_one(struct db_session *session, struct text sql,
     MYSQL_RES *result;
     int failed;
 
+    mysql_scratch_note(session, sql, origin, true);
     if (status == STATUS_OK)
         status = mysql_limits_lift(session, diag);
     if (status == STATUS_OK)

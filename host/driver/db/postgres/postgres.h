@@ -228,6 +228,10 @@ void postgres_cache_answered(struct db_session *session, int place,
 /** These mark all statements, or one, as needing to be prepared again. */
 void postgres_cache_forget_server(struct db_session *session);
 void postgres_cache_forget(struct db_session *session, int place);
+/** These mark the statements that contain `name`, or that may depend on the
+ * objects of an earlier script. */
+void postgres_cache_forget_naming(struct db_session *session, const char *name);
+void postgres_cache_forget_scripted(struct db_session *session);
 void postgres_cache_clear(struct db_session *session);
 
 /* --- postgres_param.c ---------------------------------------------------- */
@@ -469,5 +473,12 @@ const char *postgres_shape_fits(const struct db_session *session,
  * `url` instead. */
 enum status postgres_scratch(const char *url, struct buffer *out,
                              struct diag *diag) MUST_CHECK;
+/** See db_driver.scratch_url and db_driver.renew. */
+void postgres_scratch_url(const char *url, const char *path, const char *run,
+                          struct buffer *out);
+enum status postgres_scratch_renew(struct db_session *session,
+                                   struct diag *diag) MUST_CHECK;
+/** Whether the session's search path has the placeholders of a scratch run. */
+bool postgres_scratch_hides(const struct db_session *session);
 
 #endif

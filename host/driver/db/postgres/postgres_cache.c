@@ -56,6 +56,31 @@ void postgres_cache_forget_server(struct db_session *session)
     }
 }
 
+void postgres_cache_forget_naming(struct db_session *session, const char *name)
+{
+    session->cache.scripted = false;
+    for (int i = 0; i < (int)SIZE(POSTGRES_STATEMENTS); i++) {
+        struct postgres_statement *at = &session->cache.places[i];
+
+        if (at->text != NULL &&
+            (at->origin != DB_HOST || strcasestr(at->text, name) != NULL))
+            at->ready = false;
+    }
+}
+
+void postgres_cache_forget_scripted(struct db_session *session)
+{
+    struct postgres_cache *cache = &session->cache;
+
+    if (!cache->scripted)
+        cache->scripted_at = cache->clock;
+    cache->scripted = true;
+    for (int i = 0; i < (int)SIZE(POSTGRES_STATEMENTS); i++)
+        if (cache->places[i].origin != DB_HOST ||
+            cache->places[i].used > cache->scripted_at)
+            cache->places[i].ready = false;
+}
+
 void postgres_cache_clear(struct db_session *session)
 {
     for (int i = 0; i < (int)SIZE(POSTGRES_STATEMENTS); i++) {
@@ -231,6 +256,9 @@ enum status postgres_cache_send(struct db_session *session,
         memchr(sql->text.data, '\0', sql->text.len) != NULL)
         return diag_set(diag, STATUS_PERMANENT,
                         "a statement is empty or holds a NUL byte");
+    if (sql->origin == DB_PERSON &&
+        postgres_guard_check(sql->text, DB_SCRIPT, NULL, NULL) != STATUS_OK)
+        session->altered = true;
     if (fresh) {
         status = postgres_guard_check(sql->text, sql->origin,
                                       session->host_tables, diag);

@@ -206,13 +206,14 @@ enum status postgres_connect_check(const char *url, struct diag *diag)
 
 #define ABOUT_SERVER                                                           \
     "SELECT pg_is_in_recovery(),"                                              \
-    " CASE WHEN current_schema() IS NULL"                                      \
+    " CASE WHEN current_schema() IS NULL OR current_schema() <> substring("    \
+    "current_setting('search_path') FROM '^(moontide_scratch_[0-9a-f]+),')"    \
     " THEN current_setting('search_path') END, current_user::text,"            \
     " pg_backend_pid()::text, " PG_SERVER_IDENTITY ", " IS_READ_ONLY
 
 /* Refuses a replica, whose data (such as checkpoints) may be stale. Also
  * refuses a session without a current schema, where every statement would fail
- * with an unhelpful error. */
+ * with an unhelpful error. A dropped scratch schema has no substitute. */
 static enum status judge_server(const struct db_session *session,
                                 const PGresult *about, struct diag *diag)
 {
@@ -276,7 +277,7 @@ static enum status set_up(struct db_session *session, struct diag *diag)
                         "the server is PostgreSQL %.64s; PostgreSQL 14 or "
                         "later is required",
                         PQparameterStatus(session->conn, "server_version"));
-    session->pooled = false;
+    session->pooled = session->altered = false;
     postgres_settings_reset(session);
     status = learn_server(session, diag);
     if (status == STATUS_PERMANENT && postgres_settings_drop_refused(session))

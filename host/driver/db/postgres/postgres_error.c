@@ -248,6 +248,28 @@ static enum status lost(const char *message, struct diag *diag)
                               "the connection to the database is lost", diag);
 }
 
+/* Reports a placeholder of driver/db/scratch_run.h as the missing table that it
+ * is to the caller. */
+static bool is_placeholder(const struct db_session *session,
+                           const PGresult *result, struct diag *diag)
+{
+    struct diag named = {.status = STATUS_OK};
+
+    if (!postgres_error_is(result, "42809") ||
+        !(is_from(result, "table_open") ||
+          is_from(result, "table_openrv_extended") ||
+          is_from(result, "validate_relation_kind")) ||
+        !postgres_scratch_hides(session) || diag == NULL)
+        return false;
+    name_missing(result, &named);
+    diag_set(diag, STATUS_PERMANENT,
+             "relation \"%s\" does not exist (SQLSTATE 42P01)",
+             named.constraint);
+    diag->malformed = true;
+    name_missing(result, diag);
+    return true;
+}
+
 enum status postgres_error(struct db_session *session, const PGresult *result,
                            struct diag *diag)
 {
@@ -272,6 +294,8 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
         return diag_set(diag, STATUS_FAILED,
                         "the statement ran past its time limit and was "
                         "interrupted");
+    if (is_placeholder(session, result, diag))
+        return STATUS_PERMANENT;
     if (wrong_count(result, diag))
         return STATUS_CONFLICT;
     /* A table was altered after the statement was prepared. The retry prepares

@@ -3,6 +3,8 @@
 #include "base/clock.h"
 #include "base/uuid.h"
 
+#include <ctype.h>
+
 /* Name prefix of scratch schemas. No other schema is ever dropped. */
 #define NAME    "moontide_scratch_"
 #define PREFIX  "options=-csearch_path%3D" NAME
@@ -66,4 +68,53 @@ enum status postgres_scratch(const char *url, struct buffer *out,
                              struct diag *diag)
 {
     return out != NULL ? make(url, out, diag) : drop(url, diag);
+}
+
+/* Encodes a value for the URL's `options`, which splits at spaces. */
+static void append_option(const char *value, struct buffer *out)
+{
+    for (const unsigned char *c = (const unsigned char *)value; *c != 0; c++)
+        if (isalnum(*c) || *c == '_')
+            buffer_append_char(out, (char)*c);
+        else
+            buffer_printf(out, "%s%%%02X",
+                          isspace(*c) || *c == '\\' ? "%5C" : "", *c);
+}
+
+/* The application name lets scratch_drop.sql find the sessions that rely on the
+ * placeholders. */
+void postgres_scratch_url(const char *url, const char *path, const char *run,
+                          struct buffer *out)
+{
+    buffer_printf(out, "%s%c", url, strchr(url, '?') != NULL ? '&' : '?');
+    if (strchr(path, ',') != NULL)
+        buffer_printf(out, "application_name=%s&", run);
+    buffer_append_string(out, "options=-csynchronous_commit%3Doff"
+                              "%20-csearch_path%3D");
+    append_option(path, out);
+}
+
+bool postgres_scratch_hides(const struct db_session *session)
+{
+    return strstr(session->url, "%2C" NAME) != NULL;
+}
+
+/* This keeps the prepared statements, unlike DISCARD ALL. A handler can change
+ * the session through a function. */
+enum status postgres_scratch_renew(struct db_session *session,
+                                   struct diag *diag)
+{
+    enum status status;
+
+    if (session->altered || session->conn == NULL || session->in_transaction ||
+        session->in_flight || session->streaming)
+        return diag_set(diag, STATUS_REFUSED, "the session is altered or busy");
+    status = postgres_statement_script(
+        session,
+        TEXT_LITERAL("CLOSE ALL; RESET ALL; RESET ROLE; UNLISTEN *;"
+                     " DISCARD TEMP; DISCARD SEQUENCES;"
+                     " SELECT pg_advisory_unlock_all()"),
+        DB_HOST, diag);
+    return status == STATUS_OK ? postgres_settings_apply(session, diag)
+                               : status;
 }

@@ -75,6 +75,8 @@ struct postgres_statement {
 struct postgres_cache {
     struct postgres_statement places[SIZE_DEFAULT(POSTGRES_STATEMENTS)];
     uint64_t clock;
+    bool scripted;        /* a `tables` file has run */
+    uint64_t scripted_at; /* `clock` before the first one */
 };
 
 /** The kind of a sent command, which determines how its answer is read. */
@@ -154,6 +156,7 @@ struct db_session {
     bool read_only;
     bool foreign; /* see struct db_options */
     bool prepare;
+    bool altered; /* a person's statement may have changed the session */
     int64_t busy_timeout;
     /** The server lacks that timeout. Each transaction sets it, until one
      * commits. */

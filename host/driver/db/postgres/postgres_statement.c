@@ -422,8 +422,7 @@ enum status postgres_statement_script(struct db_session *session,
     postgres_columns_forget(session);
     if (origin == DB_SCRIPT && script.len > 0) {
         /* The script may recreate a type that was rolled back. */
-        for (int place = 0; place < (int)SIZE(POSTGRES_STATEMENTS); place++)
-            postgres_cache_forget(session, place);
+        postgres_cache_forget_scripted(session);
         buffer_append_text(&copy, script);
         status = blank_existing_indexes(session, &copy, diag);
         script = buffer_text(&copy);

@@ -1,6 +1,7 @@
 #include "store/topic/events/append_call.h"
 
 #include "base/hash.h"
+#include "driver/db/db_vouch.h"
 #include "driver/db/db_yield.h"
 #include "sql_statements.h"
 #include "store/schema/keys.h"
@@ -211,7 +212,7 @@ static enum status check_keys(struct append_call *call, struct diag *diag)
         if (!append_is_new(&call->items[i]))
             continue;
         table = &call->topic->tables[table_of(call, i)];
-        if (table->keys_checked)
+        if (table->keys_checked || db_vouch_holds(call->db))
             continue;
         if (!was_read)
             status = keys_read(call->db, &keys, diag);
