@@ -119,6 +119,28 @@ dialect.each(function(database)
     assert.same({ "rang ***", "rang Bob" }, texts("note", "MOONTIDE_SAGA_ROUNDS WHERE note IS NOT NULL"))
   end)
 
+  it("keeps the message of a waiting call, and then erases its result, its errors and its effects", function()
+    rig = erasure.start(database, MAIL .. [[add(moontide.saga "order" { id = moontide.by "order", starts = { "Named" },
+      steps = { { name = "pay", timeout = "9h", pivot = true, retry = { delay = "1h", max_delay = "1h" },
+        message = function(_, event) return { to = event.payload.name } end,
+        call = function(message, ctx)
+          assert(ctx.attempt > 1, "no card for " .. message.to)
+          ctx:publish("mail", "Receipt", { "Dear " .. message.to:match "%S+" }, { ordering_key = "shop" })
+          return { payer = message.to }
+        end } } })]])
+    rig:append("C-1", "Named", { customer = "C-1", name = "Ann Lee", order = "O-1" })
+    rig:append("C-2", "Named", { customer = "C-2", name = "Bob Ray", order = "O-2" })
+    rig:run()
+    assert.matches("saga-rounds order 1", table.concat(summary(rig.host:forget("C-1").remaining), ", "), 1, true)
+    assert.equal("partial", state())
+    rig.host:advance "2h"
+    drain()
+    assert.equal(1, count("outbox", "Dear Ann"))
+    rig.app:ok("forget", "--resume")
+    assert.same({ "done", {} }, { state(), holders(rig, "Ann") })
+    assert.same({ 1, 1 }, { count("outbox", "Dear Bob"), count("moontide_saga_rounds", "Bob Ray") })
+  end)
+
   it("erases the payload of the subject's finished job, but not before its end", function()
     rig = erasure.start(database, listener [[if p.name then
         ctx:emit("Mail", { to = p.name, copies = { p.name } }, { after = "1h" })

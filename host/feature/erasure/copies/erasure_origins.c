@@ -199,6 +199,35 @@ static enum status add_source(struct saga_search *s,
     return status;
 }
 
+static enum status take_step(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct saga_search *s = arg;
+    const unsigned origin = erasure_origins_of(s->work, text_of(s->saga->name),
+                                               db_get_text(row, 0));
+
+    (void)diag;
+    for (size_t i = 1; i <= 2; i++)
+        if (!db_is_null(row, i))
+            add(s->work, TEXT_NONE, db_get_text(row, i),
+                origin & ~(unsigned)ORIGIN_SECRET);
+    return STATUS_OK;
+}
+
+/* The job of a call and its effects name the call's id, but not the saga. */
+static enum status add_calls(struct saga_search *s, size_t first,
+                             struct diag *diag)
+{
+    struct application *app = s->work->app;
+    const struct erasure_ids *ids = &s->work->sagas;
+
+    if (ids->count == first || !erasure_work_has_calls(s->work, s->saga->name))
+        return STATUS_OK;
+    return db_rows_each(app->db,
+                        SQL(ERASURE_STEP_IDS, db_string(s->saga->name),
+                            db_texts(ids->items + first, ids->count - first)),
+                        take_step, s, diag);
+}
+
 static enum status find_sagas(struct saga_search *s, struct diag *diag)
 {
     const size_t first = s->work->sagas.count;
@@ -210,7 +239,7 @@ static enum status find_sagas(struct saga_search *s, struct diag *diag)
         status = add_owners(s, first, diag);
     for (size_t n = 0; status == STATUS_OK && n < s->saga->nsources; n++)
         status = find_shared(s, declaration_source(s->saga, n), first, diag);
-    return status;
+    return status == STATUS_OK ? add_calls(s, first, diag) : status;
 }
 
 static void add_messages(struct erasure_work *work,
