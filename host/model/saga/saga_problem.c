@@ -14,7 +14,8 @@ static const struct wording {
     {"unknown_pivot", "may have run although the saga failed",
      "ask its receiver, and undo a success manually"},
     {SAGA_PROBLEM_LATE_REMOVED, "has succeeded after it was removed",
-     "undo it manually"},
+     "undo it manually, unless the step returns and you retry the reply's dead "
+     "letter"},
     {NULL, "has a problem that this release does not know",
      "use the newer release"},
 };
@@ -110,16 +111,6 @@ saga_problems_open(const struct saga_problems *problems)
     return NULL;
 }
 
-enum status saga_problems_resolve(struct db *db, const struct uuid *instance,
-                                  int64_t now, const char *note, int64_t *count,
-                                  struct diag *diag)
-{
-    return db_execute(db,
-                      SQL(SAGA_PROBLEMS_RESOLVE, db_uuid(*instance),
-                          db_timestamp(now), db_string(note)),
-                      count, diag);
-}
-
 struct instance {
     struct uuid id;
     bool stored;
@@ -147,6 +138,67 @@ static enum status lock(struct db *db, struct text type, struct text id,
     return db_rows_each(
         db, DB_BIND_ALL(saga_table_sql(db, type, SQL_SAGA_INSTANCE_LOCK), key),
         take_instance, instance, diag);
+}
+
+enum status saga_problems_resolve(struct db *db, struct text saga_type,
+                                  struct text saga_id, int64_t now,
+                                  const char *note, int64_t *count,
+                                  struct diag *diag)
+{
+    struct instance instance = {.stored = false};
+    enum status status = lock(db, saga_type, saga_id, &instance, diag);
+    const struct db_value params[] = {db_uuid(instance.id), db_timestamp(now),
+                                      db_string(note)};
+
+    *count = 0;
+    if (status != STATUS_OK || !instance.stored)
+        return status;
+    status = db_execute(db, DB_BIND_N(SQL_SAGA_PROBLEMS_ACCEPT, params, 2),
+                        NULL, diag);
+    return status == STATUS_OK
+               ? db_execute(db, DB_BIND_ALL(SQL_SAGA_PROBLEMS_RESOLVE, params),
+                            count, diag)
+               : status;
+}
+
+struct overtaken {
+    struct arena arena;
+    struct uuid *ids;
+    size_t count;
+};
+
+static enum status take_overtaken(void *arg, struct db_rows *row,
+                                  struct diag *diag)
+{
+    struct overtaken *all = arg;
+
+    (void)diag;
+    all->ids = arena_grow(&all->arena, all->ids, all->count, sizeof(*all->ids));
+    all->ids[all->count++] = db_get_uuid(row, 0);
+    return STATUS_OK;
+}
+
+static enum status end_problems(struct db *db, const struct overtaken *all,
+                                struct diag *diag)
+{
+    enum status status = db_begin(db, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < all->count; i++)
+        status = db_execute(db, SQL(SAGA_PROBLEM_END, db_uuid(all->ids[i])),
+                            NULL, diag);
+    return db_end(db, status, diag);
+}
+
+enum status saga_problems_review(struct db *db, struct diag *diag)
+{
+    struct overtaken all = {.arena = ARENA_EMPTY};
+    enum status status = db_rows_each(db, SQL(SAGA_PROBLEMS_OVERTAKEN),
+                                      take_overtaken, &all, diag);
+
+    if (status == STATUS_OK && all.count > 0)
+        status = end_problems(db, &all, diag);
+    arena_free(&all.arena);
+    return status;
 }
 
 static enum status store(struct db *db, const struct names *names,

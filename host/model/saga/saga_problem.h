@@ -46,10 +46,16 @@ saga_problems_open(const struct saga_problems *problems);
 const char *saga_problem_cause(const struct saga_problem *problem);
 const char *saga_problem_remedy(const struct saga_problem *problem);
 
-/** Resolves the open problems of an instance, and sets *count. */
-enum status saga_problems_resolve(struct db *db, const struct uuid *instance,
-                                  int64_t now, const char *note, int64_t *count,
+/** Resolves the open problems of a saga in the caller's transaction, and sets
+ * *count. */
+enum status saga_problems_resolve(struct db *db, struct text saga_type,
+                                  struct text saga_id, int64_t now,
+                                  const char *note, int64_t *count,
                                   struct diag *diag) MUST_CHECK;
+
+/** Ends each problem of a removed step whose success the saga has taken after
+ * the step's return. No transaction may be open. */
+enum status saga_problems_review(struct db *db, struct diag *diag) MUST_CHECK;
 
 /** Opens a problem for the saga's current instance, in the caller's
  * transaction. It replaces any other problem of the message. Does nothing if

@@ -7,6 +7,7 @@
 #include "base/sizes.h"
 #include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
+#include "model/saga/saga_problem.h"
 #include "model/saga/saga_retention.h"
 #include "run/upkeep/late_watch.h"
 
@@ -78,6 +79,12 @@ static enum status orphaned_rounds(struct cleanup_batch *b, struct diag *diag)
                                 &b->more, diag);
 }
 
+static enum status settled_problems(struct cleanup_batch *b, struct diag *diag)
+{
+    return b->app->has_saga_rounds ? saga_problems_review(b->app->db, diag)
+                                   : STATUS_OK;
+}
+
 static enum status stack_traces(struct cleanup_batch *b, struct diag *diag)
 {
     struct application *app = b->app;
@@ -112,6 +119,7 @@ static const struct cleanup_kind KINDS[] = {
     {"stack traces", stack_traces, CLEANUP_SHARED, 3600, true},
     {"completed sagas", completed_sagas, CLEANUP_SHARED, 60, false},
     {"saga rounds", orphaned_rounds, CLEANUP_SCRIPTS, 60, true},
+    {"saga problems", settled_problems, CLEANUP_SCRIPTS, 60, false},
     {"late successes", late_watch_run, CLEANUP_SCRIPTS, 60, false},
 };
 

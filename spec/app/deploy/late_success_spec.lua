@@ -74,6 +74,58 @@ dialect.each(function(database)
       end)
     end
 
+    local function problems()
+      local list = {}
+      for _, saga in ipairs(rig.host:call("sagas.list", { state = "unresolved" }).sagas) do
+        for _, p in ipairs(saga.problems) do list[#list + 1] = ("%s %s %s"):format(saga.id, p.step, p.problem) end
+      end
+      return table.concat(list, ", ")
+    end
+
+    it("is a problem until a person resolves it, which silences the log and the plan", function()
+      start()
+      deploy(order(SHIP))
+      tell("O-2", "Reserved")
+      pass "2m"
+      assert.equal("O-2 stock late_removed", problems())
+      assert.matches("'O%-2', whose step 'stock' has succeeded after", table.concat(rig.host:call("status").problems))
+      assert.matches("undo it manually, then run `moontide sagas resolve`", rig.app:ok "plan")
+      rig.app:ok("sagas", "resolve", "order", "O-2", "--note=released")
+      tell("O-2", "Reserved")
+      pass "2m"
+      assert.same({ "", 1, "" }, { problems(), logged(), rig.app:ok "plan" })
+    end)
+
+    it("is undone only once if its step returns, and retrying the dead letters ends every report", function()
+      start()
+      deploy(order(SHIP))
+      tell("O-1", "Reserved")
+      tell("O-2", "Reserved")
+      pass "2m"
+      rig.app:ok("sagas", "resolve", "order", "O-1", "--note=released")
+      deploy(order(STOCK .. SHIP))
+      pass "2m"
+      assert.equal("O-2 stock late_removed", problems())
+      assert.equal(2, rig.host:call("dead-letters.retry", { all = true }).retried)
+      pass "2m"
+      assert.same({ "", 0 }, { problems(), #rig.host:call("dead-letters.list").messages })
+      assert.same({ { saga_id = "O-2", state = "COMPENSATING" } },
+        rig:query "SELECT saga_id, state FROM SAGA_STEPS WHERE round = 2")
+    end)
+
+    it("raises no problem if it came before the upgrade from 0.6.0", function()
+      start()
+      deploy(order(SHIP))
+      tell("O-1", "Reserved")
+      -- That release has neither searched nor recorded which replies are successes.
+      rig:query "DELETE FROM MOONTIDE_STATE WHERE kind = 'late-success' OR state_key LIKE 'successes of %'"
+      deploy(order(SHIP))
+      assert.same({ "", 1 }, { problems(), logged() })
+      tell("O-2", "Reserved")
+      pass "2m"
+      assert.equal("O-2 stock late_removed", problems())
+    end)
+
     it("is found by its command id, if the id function no longer knows it", function()
       start()
       local id = rig:value "SELECT command_id AS value FROM SAGA_STEPS WHERE saga_id = 'O-1'"
@@ -104,6 +156,8 @@ dialect.each(function(database)
       deploy(order(SHIP))
       tell("O-1", "Greeted")
       assert.matches("late reply 'Greeted'.* nothing to undo", rig.app:ok "plan")
+      pass "2m"
+      assert.equal("", problems())
     end)
   end)
 end)

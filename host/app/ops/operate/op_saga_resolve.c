@@ -90,8 +90,8 @@ static enum status resolve(struct op_call *call,
     if (status == STATUS_OK)
         status = application_clock(call->context.app, &now, diag);
     if (status == STATUS_OK)
-        status = saga_problems_resolve(db, &list.items->instance.id, now,
-                                       op_text(call, "note"), count, diag);
+        status = saga_problems_resolve(db, subject->saga_type, subject->saga_id,
+                                       now, op_text(call, "note"), count, diag);
     return db_end(db, status, diag);
 }
 
