@@ -319,6 +319,32 @@ local function check_command(lint, d, command)
   end
 end
 
+--- The functions that follow a call get no event, so they read `saga.results`.
+---@param lint moontide.Lint
+---@param d table
+local function check_calls(lint, d)
+  local results, call = {}, nil
+  for _, step in ipairs(d.steps) do results[step.name] = step.forward.call and true end
+  for _, step in ipairs(d.steps) do
+    local places = { { locate(lint, step.when, "when") }, { locate(lint, step.forward.message, "message") },
+      { locate(lint, step.back and step.back.message, "message") } }
+    for i, place in ipairs(places) do
+      check_members(lint, place, 1, "results", results, ('saga.results of "%s"'):format(d.name))
+      local source, fn = place[1], place[2]
+      local first = call and i < 3 and source and fn and source:uses(fn, 2)[1]
+      if source and first and source.tokens[first + 1] == "." then
+        warn(lint, source.name, source.lines[first], '"%s" is nil after the call of step "%s"; read saga.results, or '
+          .. "keep the value in saga.state", source.tokens[first], call)
+      end
+    end
+    if step.forward.call and not step.when then
+      call = step.name
+    elseif #step.forward.succeeds > 0 then
+      call = nil
+    end
+  end
+end
+
 --- Sources have no common order, so an event can overtake the start of its saga.
 ---@param lint moontide.Lint
 ---@param d table
@@ -357,6 +383,7 @@ return function(files, tokens_of)
     for _, name in ipairs(d.handlers and d.types or {}) do check_type(lint, d, name) end
     for _, command in ipairs(d.commands or {}) do check_command(lint, d, command) end
     if d.handlers and not d.commands then check_key(lint, d) end
+    if d.kind == "saga" then check_calls(lint, d) end
     if d.kind == "saga" and #d.sources > 1 and not d.states_unknown then check_overtaking(lint, d) end
   end
   table.sort(lint.found, function(a, b)

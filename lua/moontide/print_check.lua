@@ -48,7 +48,7 @@ local function consumer(d, report)
     d.on_error ~= report.policy.on_error and "on error " .. d.on_error,
     ON_CHANGE[d.on_change] or false,
     list("started by", d.starts), d.unknown ~= nil and "an event without a saga is " .. FATES[d.unknown],
-    list("deadlines", d.deadlines), list("steps", steps), list("cancelled by", d.cancels),
+    list("deadlines", d.deadlines), list("steps", steps), list("calls", d.calls), list("cancelled by", d.cancels),
     d.to ~= nil and "to publisher " .. d.to,
     d.delivery ~= nil and "delivery " .. d.delivery .. (d.ordered and ", ordered" or ""),
     d.start ~= nil and "starts " .. (d.start == "now" and "now" or "at the beginning"),

@@ -65,12 +65,22 @@ local function problem_line(p)
     or p.remedy .. ", then run `moontide sagas resolve`")
 end
 
+---@param saga table
+---@return string[]
+local function result_lines(saga)
+  local lines = {}
+  for _, step in ipairs(saga.steps) do
+    if step.result then lines[#lines + 1] = ("%s: %s"):format(step.step, step.result) end
+  end
+  return lines
+end
+
 local FIELDS = {
   { "saga", "type" }, "id", "state", { "started at", "begun_at" }, "completed at", "outcome",
   each("problem", problem_line),
   each("deadline", function(d) return ("%s, due at %s, %s"):format(d.name, d.due_at, d.status) end),
   each("association", function(a) return a.name .. "=" .. a.value .. (a.released and ", released" or "") end),
-  { "operator", operator_lines }, "data", "revision", "instance", "id_namespace", "version",
+  { "operator", operator_lines }, { "result", result_lines }, "data", "revision", "instance", "id_namespace", "version",
 }
 
 --- A confirmation must not look like a reply.
@@ -126,7 +136,7 @@ local BY_HOST = "will be %s by a running host, or the next host to start"
 
 ---@type moontide.print.Subject
 return {
-  documents = { data = true },
+  documents = { data = true, result = true },
   list = function(out, page)
     out:rows(page.sagas, columns_of(page.sagas), "no sagas")
     out:rest(page, page.sagas)

@@ -1,4 +1,4 @@
--- A host of an earlier release meets cancellations and repairs. scripts/rolling-upgrade runs this file.
+-- A host of an earlier release meets calls, cancellations and repairs. scripts/rolling-upgrade runs this file.
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
@@ -28,7 +28,55 @@ return require("moontide").listener "bill" { start = "beginning", source = { "ev
     Due = function(_, ctx) ctx:emit("Billed", {}, { key = "B" }) end,
     Billed = function(_, ctx) error(("key<%s>"):format(ctx.delivery_id)) end } }]]
 
+local CALLS = [[
+local m = require "moontide"
+local ship = { name = "ship", timeout = "1h", pivot = true, %s }
+return { m.publisher "out" { to = "stdout:" },
+  m.event_type "Due" { store = "typed", fields = {} },
+  m.listener "other" { delivery = "deferred", on = { Due = function() end } },
+  m.saga "order" { id = m.by "order", starts = { "Placed" }, steps = { ship }, retry = { attempts = 1 },
+    on_end = function(saga, outcome, ctx) if ship.call then ctx:emit(outcome, { n = saga.results.ship }) end end } }]]
+
 dialect.each(function(database)
+  it("leaves the job, the outcome and the deadline of a call to the next release", function()
+    local app = application.new { database = database }
+    finally(function() app:close() end)
+    local function deploy(step) app:write("handlers/all.lua", CALLS:format(step)) end
+    local function stored()
+      return { app.db:query "SELECT state, unanswered, outcome FROM MOONTIDE_SAGA_ROUNDS ORDER BY state",
+        app.db:query "SELECT status, attempts FROM MOONTIDE_JOBS ORDER BY status", app:count "OUTBOX" }
+    end
+    local call = 'call = function(_, ctx) ctx:emit("Shipped", {}) return 7 end'
+    deploy(call)
+    app:ok("run", "--until-idle")
+    -- The outcome of A is stored, and the job of B has not started.
+    app:ok("jobs", "pause", "order:ship")
+    for _, id in ipairs { "A", "B" } do app:append { { type = "Placed", payload = ('{"order":"%s"}'):format(id) } } end
+    app:ok("run", "--until-idle")
+    app:ok("pause", "order")
+    app.db:execute "UPDATE MOONTIDE_JOBS SET listener = 'hidden' WHERE ordering_key = 'B'"
+    app:ok("jobs", "resume", "order:ship")
+    app:moontide("run", "--until-idle")
+    app.db:execute "UPDATE MOONTIDE_JOBS SET listener = 'order:ship' WHERE ordering_key = 'B'"
+    app:ok("resume", "order")
+    local before = stored()
+    assert.equal(1, app:count "MOONTIDE_SAGA_ROUNDS WHERE state = 'answered'")
+
+    assert.equal(78, app:exec(OLD, "run", "--until-idle").code)
+    deploy 'to = "out", command = "Ship", succeeds = "Done"'
+    app:exec(OLD, "run", "--until-idle")
+    assert.same({ before, 1 }, { stored(), app:count "SAGA_DEADLINES WHERE name = 'moontide:call'" })
+
+    deploy(call)
+    app:moontide("run", "--until-idle")
+    local ended = {}
+    for i, event in ipairs(app:events("--topic", "event-capture")) do
+      ended[i] = event.type .. (event.payload.n or "")
+    end
+    table.sort(ended)
+    assert.same({ "Completed7", "Completed7", "Shipped", "Shipped" }, ended)
+  end)
+
   it("takes no order for a timeout, and continues cancelled and repaired sagas", function()
     local app = application.new { database = database, handlers = { ["all.lua"] = HANDLERS } }
     finally(function() app:close() end)

@@ -35,6 +35,20 @@ describe("a silent mistake", function()
   setup(function() app = application.new { database = dialect.sqlite(), config = "strict = true" } end)
   teardown(function() app:close() end)
 
+  it("is found in a step that follows a call, unless the step expects no event", function()
+    local function warnings(pay, message)
+      app:write("handlers/cart.lua", ([[return require("moontide").saga "order" { id = type, starts = { "Placed" },
+        steps = { { name = "payment", timeout = "1m", call = type, compensate = false, %s },
+          { name = "ship", timeout = "1m", call = type, pivot = true,
+            message = function(saga, event) return { %s } end } } }]]):format(pay, message))
+      return table.concat(app:json("check").warnings)
+    end
+    assert.matches('cart.lua:4: "event" is nil after the call of step "payment"', warnings("", "event.payload"))
+    assert.matches('has no "paymnet"; did you mean "payment"', warnings("", "saga.results.paymnet"))
+    assert.equal("", warnings("", "event and event.payload, saga.results.payment"))
+    assert.equal("", warnings("when = type", "saga.results.payment or event.payload"))
+  end)
+
   it("is not found in a correct script", function()
     app:write("handlers/cart.lua", CART)
     assert.same({}, app:json("check", "--fail-on-warning").warnings)

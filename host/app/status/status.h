@@ -240,6 +240,7 @@ struct status_saga {
     int64_t count;
     const char *example;          /* id of one of the sagas */
     const char *step, *rejection; /* of the example, or NULL if not rejected */
+    const char *call;             /* the example's call, or NULL */
     bool all_silent; /* none of these steps can have been rejected */
 };
 

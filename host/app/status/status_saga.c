@@ -152,6 +152,14 @@ static enum status find_rejection(struct application *app,
             d = &request->declarations[i];
     saga->all_silent = d != NULL;
     for (size_t i = 0; d != NULL && i < d->nsteps; i++) {
+        const struct text call = back ? d->steps[i].back.listener
+                                      : d->steps[i].forward.listener;
+
+        if (call.data != NULL && row != NULL &&
+            text_equal(row->name, d->steps[i].name))
+            saga->call = arena_string(arena, call);
+        /* A call that raises errors is not silent either. */
+        saga->all_silent &= call.data == NULL;
         if (!retries_rejection(&d->steps[i], back))
             continue;
         saga->all_silent = false;
@@ -161,7 +169,7 @@ static enum status find_rejection(struct application *app,
     if (rejected && row != NULL && row->reason.data != NULL) {
         saga->step = arena_string(arena, row->name);
         saga->rejection = arena_string(arena, row->reason);
-    } else if (saga->count == 1 && (d != NULL || !back)) {
+    } else if (saga->count == 1 && saga->call == NULL && (d != NULL || !back)) {
         saga->all_silent = true;
     }
     return STATUS_OK;
@@ -267,6 +275,10 @@ static void describe(const struct status_saga *saga, struct buffer *sentence)
     if (rejected)
         buffer_printf(sentence, "step '%s' was rejected (%s); ", saga->step,
                       saga->rejection);
+    if (saga->call != NULL)
+        buffer_printf(sentence,
+                      "`moontide jobs --listener %s` has the call's errors; ",
+                      saga->call);
     buffer_printf(sentence,
                   "`moontide sagas show` has details, `retry` resends it, "
                   "%s`confirm` marks it as done",

@@ -4,22 +4,56 @@
 #include "app/typed_events.h"
 #include "feature/jobs/job_gaps.h"
 #include "feature/jobs/job_upkeep.h"
+#include "feature/jobs/job_view.h"
 #include "feature/jobs/schedules.h"
 #include "feature/jobs/status_jobs.h"
+#include "model/saga/saga_round.h"
 
 static void add_listener(struct plan *plan, const struct declaration *d,
                          const struct job_heads *heads)
 {
+    const bool is_call = d->delivery.saga != NULL;
+
     for (size_t i = 0; i < heads->count; i++)
         if (job_belongs_to(heads->items[i].listener, d)) {
             plan_add(plan, CHANGE_RENAMED, d->name,
-                     "%s:%d: listener '%s' takes over the jobs of '%s'",
-                     d->file, d->line, d->name, heads->items[i].listener);
+                     "%s:%d: %s '%s' takes over the jobs of '%s'", d->file,
+                     d->line, is_call ? "call" : "listener", d->name,
+                     heads->items[i].listener);
             return;
         }
-    plan_add(plan, CHANGE_ADDED, d->name,
-             "%s:%d: listener '%s' is new, and gets jobs for later events",
-             d->file, d->line, d->name);
+    if (is_call)
+        plan_add(plan, CHANGE_ADDED, d->name,
+                 "%s:%d: step '%s' of saga '%s' has a new call, '%s'", d->file,
+                 d->line, d->delivery.step, d->delivery.saga, d->name);
+    else
+        plan_add(plan, CHANGE_ADDED, d->name,
+                 "%s:%d: listener '%s' is new, and gets jobs for later events",
+                 d->file, d->line, d->name);
+}
+
+static enum status add_removed(struct plan *plan, const struct typed_env *env,
+                               const char *name, struct diag *diag)
+{
+    struct job_page calls = {.limit = 1};
+    const enum status status = job_view_page(
+        env, &(struct job_filter){.listener = name, .type = SAGA_ROUND_CALL},
+        &calls, diag);
+
+    if (calls.jobs.count > 0)
+        plan_add(plan, CHANGE_REMOVED, name,
+                 "call '%s' has unfinished jobs, but these scripts do not "
+                 "declare it; keep the call while sagas await it, and if "
+                 "its saga was renamed, set the saga's renamed_from; see "
+                 "`moontide jobs --listener %s`",
+                 name, name);
+    else
+        plan_add(plan, CHANGE_REMOVED, name,
+                 "listener '%s' has unfinished jobs, but these scripts do not "
+                 "declare it; if it was renamed, set renamed_from, and "
+                 "otherwise see `moontide jobs --listener %s`",
+                 name, name);
+    return status;
 }
 
 static bool has_listener(const struct event_types *types, const char *name)
@@ -107,12 +141,7 @@ enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
 
         if (job_upkeep_has_jobs(&heads.items[i]) &&
             !has_listener(env.types, name))
-            plan_add(
-                plan, CHANGE_REMOVED, name,
-                "listener '%s' has unfinished jobs, but these scripts do not "
-                "declare it; if it was renamed, set renamed_from, and "
-                "otherwise see `moontide jobs --listener %s`",
-                name, name);
+            status = add_removed(plan, &env, name, diag);
     }
     return status == STATUS_OK ? warn_of_routes(plan, &env, diag) : status;
 }

@@ -29,7 +29,7 @@ function describe({ kind, name, file, line, source, transport, types }, status) 
     return { kind, name, text: `${consumer.state === "RUNNING" ? rate(rateOf("consumer", name)) : words(consumer.state)} · ${backlog}`,
       tone: failed ? "bad" : tone(consumer.state), href: href("consumers", { name }) };
   }
-  if (kind === "deferred_listener") {
+  if (kind === "deferred_listener" || kind === "call") {
     const { pending, failed, paused } = jobCounts(status, name);
     return { kind, name, text: failed ? `${count(failed)} failed` : `${count(pending)} pending`,
       tone: failed ? "bad" : paused ? "warn" : "good", href: href("jobs", { listener: name }) };
@@ -83,6 +83,9 @@ function graph({ declarations, status }, observed) {
     }
     for (const name of d.steps?.flatMap((s) => [s.aggregate, s.compensation_aggregate]) ?? []) {
       if (name) connect(id, node("aggregate", name));
+    }
+    for (const name of d.steps?.flatMap((s) => [s.call, s.compensation_call]) ?? []) {
+      if (name) connect(id, node("call", name));
     }
   }
   for (const { consumer, kind, target, count: total } of observed) {

@@ -62,12 +62,13 @@ export const jobList = {
 
 /** @param {Context} context */
 export async function jobs({ query, status, declarations }) {
-  const names = [...new Set([...namesOf(declarations, "deferred_listener"), ...status.jobs.map((j) => j.listener)])];
+  const names = [...new Set([...namesOf(declarations, "deferred_listener"), ...namesOf(declarations, "call"),
+    ...status.jobs.map((j) => j.listener)])];
   /** @param {"pending" | "scheduled" | "running" | "failed" | "blocked"} state
    * @returns {(row: Api.Status["jobs"][0]) => Child} */
   const counter = (state) => (row) => link(count(row[state]), "jobs", { listener: row.listener, status: state });
   return [
-    heading("Jobs", "The work of deferred listeners"),
+    heading("Jobs", "The work of deferred listeners, and the calls of saga steps"),
     panel("Listeners", table(names.map((name) => jobCounts(status, name)), (j) => j.listener, {
       Listener: ({ listener }) => link(listener, "jobs", { listener }),
       State: (j) => badge(j.paused ? "paused" : j.failed + j.blocked ? "failing" : "running"),

@@ -50,7 +50,7 @@ function spansOf(step, rule) {
 
 /** @param {{type: string, id: string}} saga @param {Api.Step} step */
 function repairs(saga, { step, state }) {
-  const awaited = `the ${["COMPENSATING", "STUCK"].includes(state) ? "compensation" : "command"} of the step ${step}`;
+  const side = ["COMPENSATING", "STUCK"].includes(state) ? "compensation" : "command", awaited = `the ${side} of the step ${step}`;
   return [
     action("Resend", "sagas/{type}/{id}/retry", saga),
     actionWith("Send fresh", "sagas/{type}/{id}/retry", `The current scripts build ${awaited} again, with a new id.`, {
@@ -58,8 +58,8 @@ function repairs(saga, { step, state }) {
       args: ({ checked }) => ({ ...saga, fresh: true, force: checked }),
     }),
     actionWith("Confirm", "sagas/{type}/{id}/confirm", `The saga continues as if the receiver had confirmed ${awaited}.`, {
-      name: "Payload of the reply (optional JSON object)", create: () => h("textarea"),
-      args: ({ value }) => ({ ...saga, step, payload: value.trim() ? parseExact(value) : undefined }),
+      name: "Payload of the reply, or result of the call (optional JSON object)", create: () => h("textarea"),
+      args: ({ value }) => ({ ...saga, step, [side]: true, payload: value.trim() ? parseExact(value) : undefined }),
     }),
   ];
 }
@@ -77,14 +77,16 @@ function timeline({ type, id, steps }, rules) {
   /** @param {Api.Step} step */
   function item(step) {
     const rule = rules.find(({ name }) => name === step.step);
+    const call = step.compensation_id ? rule?.compensation_call : rule?.call;
     return h("li", { class: tone(step.state), "data-key": `${step.step} ${step.round}` },
       buttons(h("strong", {}, step.step), badge(step.state),
-        rule && muted(`to ${rule.publisher ?? rule.aggregate}`, rule.pivot && " · pivot"),
+        rule && muted(rule.call ? "call" : `to ${rule.publisher ?? rule.aggregate}`, rule.pivot && " · pivot"),
         step.round > 1 && muted(`round ${step.round}`)),
       spansOf(step, rule).map(bar), errorText(step.failure_reason),
+      step.result !== undefined && json(step.result),
       step.operator?.map((done) =>
         h("p", {}, `An operator ${DONE[done.action]} the ${done.compensation ? "compensation" : "command"} `, muted(time(done.at)))),
-      AWAITING.includes(step.state) && buttons(repairs({ type, id }, step),
+      AWAITING.includes(step.state) && buttons(repairs({ type, id }, step), call && link("Job", "jobs", { listener: call, key: id }),
         step.deadline_at && muted("times out ", time(step.deadline_at))));
   }
   return h("ol", { class: "timeline" }, steps.map(item),

@@ -60,6 +60,7 @@ declare namespace Api {
   interface StepRule {
     name: string; publisher: string; command: string; pivot: boolean;
     compensation?: string; compensation_publisher?: string; aggregate?: string; compensation_aggregate?: string;
+    call?: string; compensation_call?: string;
   }
   interface Declaration {
     kind: string; name: string; file: string; line: number;
@@ -104,6 +105,7 @@ declare namespace Api {
   interface Step {
     step: string; round: number; state: string; sends: number; compensation_sends: number;
     failure_reason: string | null; deadline_at: string | null; sent_at: string | null; answered_at: string | null;
+    compensation_id: string | null; result?: unknown;
     compensation_sent_at: string | null; compensated_at: string | null;
     operator?: { action: "retry" | "fresh" | "confirm" | "cancel"; compensation: boolean; at: string }[];
   }

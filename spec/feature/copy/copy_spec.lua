@@ -90,6 +90,25 @@ dialect.each(function(database)
         assert.same({ 2, { price = "19.90", tags = { "Müller 🌊" } } }, { #billed, billed[1].payload })
       end)
 
+      it(name .. " continues a saga that awaits a call, with the results of its earlier calls", function()
+        app = application.new { database = route[1], handlers = { ["a.lua"] = [[local m = require "moontide"
+          return m.saga "order" { id = function(e) return e.key end, starts = { "Placed" }, steps = {
+            { name = "pay", timeout = "9h", call = function() return { charge = "Müller 🌊" } end, compensate = false },
+            { name = "ship", timeout = "9h", pivot = true, message = function() return { to = "é" } end,
+              call = function(message) return message end } },
+            on_end = function(saga, _, ctx) ctx:emit("Ended", saga.results) end }]] } }
+        app:ok("run", "--until-idle")
+        app:ok("jobs", "pause", "order:ship")
+        app:append { { type = "Placed", aggregate_id = "A" } }
+        app:ok("run", "--until-idle")
+        for i = 2, #route do move(route[i]) end
+        assert.same({}, app:events("--topic", "event-capture"))
+        app:ok("jobs", "resume", "order:ship")
+        app:ok("run", "--until-idle")
+        local ended = app:events("--topic", "event-capture")
+        assert.same({ 1, { pay = { charge = "Müller 🌊" }, ship = { to = "é" } } }, { #ended, ended[1].payload })
+      end)
+
       it(name .. " keeps the application's counters, and fills its tables in any order", function()
         start(route[1])
         local function create(db)

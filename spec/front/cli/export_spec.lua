@@ -233,6 +233,17 @@ dialect.each(function(database)
       reproduces { check = "assert.published(host, 'out', 'Two')" }
     end)
 
+    it("includes the results of a saga's calls", function()
+      script = [[return m.saga "it" { start = "beginning", id = function(e) return e.key end, starts = { "Go" },
+        cancels = { "Stop" }, steps = {
+          { name = "pay", timeout = "1h", call = function() return "C-7" end, compensate = { call = function() end,
+            message = function(saga) assert(not BUG, saga.results.pay) return {} end } },
+          { name = "wait", timeout = "1h", call = function() return m.snooze "30m" end, compensate = false } } }]]
+      run "a Go"
+      run "a Stop"
+      reproduces { reason = "C-7" }
+    end)
+
     it("reproduces the failure of a route's map", function()
       script = [[return { m.publisher "out" { to = function() end },
         m.route "it" { to = "out", start = "beginning", map = function(e) assert(not BUG, e.key) return e end } }]]

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { placed, reload, shop } from "./shop.js";
-import { browser, confirm, follow, press, region, scenario, see, until } from "./support.js";
+import { event, placed, reload, shop } from "./shop.js";
+import { browser, confirm, follow, press, region, scenario, see, until, violations } from "./support.js";
 
 await scenario("a list has pages, and only the selected rows are changed", async (t) => {
   const { page } = t, host = await shop(t), list = region(page, "Messages");
@@ -88,6 +88,40 @@ await scenario("sagas can be repaired, and cancelled together", async (t) => {
   await press(dialog, "Close");
   await confirm(page, "Cancel all");
   await see(page, "Cancel all: 1 changed");
+});
+
+await scenario("a saga's calls are shown, and its problem is resolved with a note", async (t) => {
+  const { page } = t, dialog = page.getByRole("dialog");
+  const host = await shop(t, "", `local m = require "moontide"
+    return m.saga "trip" { id = function(e) return e.key end, starts = { "trip.Booked" }, steps = {
+      { name = "hotel", timeout = "1h", call = function() return { room = "R-12" } end, compensate = { call = function() end } },
+      { name = "flight", timeout = "1h", pivot = true, retry = { delay = "1ms" },
+        call = function(_, ctx) return ctx.attempt > 1 and m.reject "full" or error "timeout" end } } }`);
+  await host.append(["T-1", "T-2", "T-3"].map((id) => event("trip.Booked", id)));
+  await until(async () => (await host.get("sagas?state=unresolved&outcome=compensated")).total === 3);
+  await host.open("flow");
+  await page.locator("path", { hasText: "saga trip → call trip:hotel:compensation" }).waitFor({ state: "attached" });
+  await host.open("");
+  await see(region(page, "Problems"), "has 3 sagas that only a person can settle");
+  await page.getByRole("navigation").getByRole("link", { name: "Sagas 3" }).click();
+  await follow(page, "T-1");
+  await see(region(page, "Problems"), "The step flight may have run");
+  await see(region(page, "Steps"), "R-12");
+  assert.deepEqual(await violations(page), []);
+  await press(page, "Resolve");
+  await dialog.getByLabel("What was done").fill("no seat was booked");
+  await press(dialog, "Resolve");
+  await see(region(page, "Problems"), "no seat was booked");
+  await host.open("sagas", { state: "unresolved" });
+  await page.getByLabel("Select row 1").check();
+  for (const label of ["Resolve selected", "Resolve all"]) {
+    await press(page, label);
+    await dialog.getByLabel("What was done").fill(label);
+    await press(dialog, label);
+    await see(page, `${label}: 1 changed`);
+  }
+  assert.deepEqual((await host.get("sagas?type=trip")).sagas.map((s) => s.problems[0].note),
+    ["no seat was booked", "Resolve selected", "Resolve all"]);
 });
 
 await browser.close();

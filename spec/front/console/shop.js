@@ -13,8 +13,9 @@ export const event = (type, id, payload, metadata) =>
   ({ aggregate_type: `shop.${type.split(".")[0]}`, aggregate_id: id, type, payload: { order_id: id, ...payload }, metadata });
 export const placed = (id, item, more) => event("order.Placed", id, { item, total: 1000, customer: "C-1", ...more });
 
-export async function shop({ page, folder, start, database }, settings = "") {
+export async function shop({ page, folder, start, database }, settings = "", script = "") {
   fs.mkdirSync(`${folder}/handlers`);
+  if (script) fs.writeFileSync(`${folder}/handlers/more.lua`, script);
   for (const file of ["scripts/demo.d/shop", "examples/orders/handlers/order", "examples/orders/handlers/order_fulfilment"]) {
     fs.copyFileSync(`${ROOT}${file}.lua`, `${folder}/handlers/${path.basename(file)}.lua`);
   }

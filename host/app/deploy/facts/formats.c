@@ -54,6 +54,25 @@ static void add_types(struct writer *w, const struct event_types *types,
     end_entry(w, d->name, key);
 }
 
+const char *formats_kind(const struct saga_step_message *message)
+{
+    return message->listener.data != NULL    ? "call"
+           : message->aggregate.data != NULL ? "aggregate"
+           : message->to.data != NULL        ? "to"
+                                             : NULL;
+}
+
+static void add_kinds(struct writer *w, const struct declaration *d)
+{
+    for (size_t i = 0; i < d->nsteps; i++)
+        add_pair(w, d->steps[i].name,
+                 text_of(formats_kind(&d->steps[i].forward)));
+    end_entry(w, d->name, FORMATS_KINDS);
+    for (size_t i = 0; i < d->nsteps; i++)
+        add_pair(w, d->steps[i].name, text_of(formats_kind(&d->steps[i].back)));
+    end_entry(w, d->name, FORMATS_BACK_KINDS);
+}
+
 static void add_saga(struct writer *w, const struct declaration *d)
 {
     const struct saga_step_rule *steps = d->steps;
@@ -72,6 +91,8 @@ static void add_saga(struct writer *w, const struct declaration *d)
         add_pair(w, steps[i].back.command, steps[i].back.id_member);
     }
     end_entry(w, d->name, FORMATS_ID_MEMBERS);
+    if (d->nsteps > 0)
+        add_kinds(w, d);
 }
 
 void formats_describe(const struct script *script, struct arena *arena,

@@ -14,6 +14,9 @@
 #define FORMATS_STATE "state"
 /* Its steps, and their commands. */
 #define FORMATS_STEPS "steps"
+/* Its steps, and the kinds of their commands and of their compensations. */
+#define FORMATS_KINDS      "command kinds"
+#define FORMATS_BACK_KINDS "compensation kinds"
 /* The replies that confirm its compensations, and their steps. */
 #define FORMATS_CONFIRMATIONS "confirmations"
 /* Its commands without `message`, and the member that holds the saga's id. */
@@ -24,6 +27,12 @@ struct formats {
     size_t count; /* of names and values */
     bool known;   /* programs before 0.6.0 store none */
 };
+
+struct saga_step_message;
+
+/** The key that says who executes the message: "to", "aggregate" or "call".
+ * NULL for a missing compensation. */
+const char *formats_kind(const struct saga_step_message *message);
 
 /** Adds the entries of all declarations. They live in `arena`. */
 void formats_describe(const struct script *script, struct arena *arena,

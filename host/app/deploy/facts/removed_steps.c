@@ -1,5 +1,6 @@
 #include "app/deploy/facts/removed_steps.h"
 
+#include "app/deploy/facts/formats.h"
 #include "app/deploy/facts/progress.h"
 
 static bool restores_step(const struct manifest *stored,
@@ -9,6 +10,8 @@ static bool restores_step(const struct manifest *stored,
     size_t count;
     const struct text *pairs = manifest_list_read(
         manifest_get(stored, d->name, MANIFEST_REPLIES), &arena, &count);
+    const struct formats steps = formats_read(stored, d->name, FORMATS_STEPS,
+                                              &arena);
     bool restores = false;
 
     for (size_t i = 0; !restores && i < d->nsteps; i++) {
@@ -17,6 +20,9 @@ static bool restores_step(const struct manifest *stored,
         restores = r->forward.nsucceeds + r->back.nsucceeds > 0;
         for (size_t k = 0; k < count; k += 2)
             restores &= !text_equal(pairs[k], r->name);
+        restores |= (r->forward.listener.data != NULL ||
+                     r->back.listener.data != NULL) &&
+                    formats_get(&steps, r->name) == NULL;
     }
     arena_free(&arena);
     return restores;

@@ -116,6 +116,7 @@ static void note_saga(struct plan *plan, const struct declaration *d)
         const struct saga_step_rule *r = &d->steps[i];
         const bool required = r->compensated || r->pivot;
         const bool awaited = r->forward.nsucceeds > 0 ||
+                             r->forward.listener.data != NULL ||
                              (r->retriable &&
                               r->forward.aggregate.data != NULL);
 

@@ -133,6 +133,56 @@ static enum status check_replies(const struct saga_names *s, struct diag *diag)
     return status;
 }
 
+/* Only the former kind can finish a message that it has begun. check_replies
+ * covers a message that was published. */
+static enum status check_kind(const struct saga_names *s,
+                              const struct saga_step_rule *r, bool back,
+                              const struct formats *kinds, struct diag *diag)
+{
+    const struct declaration without_steps = {.name = s->stored->name};
+    const char *was = formats_get(kinds, r->name);
+    const char *kind = formats_kind(back ? &r->back : &r->forward);
+    struct saga_need *needs;
+    size_t count;
+    int64_t awaiting = 0;
+    enum status status;
+
+    if (was == NULL || kind == NULL || strcmp(was, kind) == 0 ||
+        strcmp(was, "to") == 0)
+        return STATUS_OK;
+    status = saga_declared_needs(s->plan->app->db, &without_steps,
+                                 &s->plan->arena, &needs, &count, diag);
+    for (size_t i = 0; i < count; i++)
+        if (text_equal(needs[i].step, r->name) &&
+            (back ? needs[i].awaits_confirmation : needs[i].awaits_reply))
+            awaiting += needs[i].count;
+    if (status == STATUS_OK && awaiting > 0)
+        plan_add(s->plan, CHANGE_STRANDED, s->name,
+                 "%s: %s '" TEXT_FORMAT
+                 "' changes from `%s` to `%s` while %" PRId64
+                 " %s it; keep `%s` until none does, or add a step with "
+                 "another name",
+                 s->title, back ? "the compensation of its step" : "its step",
+                 TEXT_ARGS(r->name), was, kind, awaiting,
+                 awaiting == 1 ? "saga awaits" : "sagas await", was);
+    return status;
+}
+
+static enum status check_kinds(const struct saga_names *s, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (int back = 0; back < 2; back++) {
+        const struct formats kinds = formats_read(
+            &s->plan->previous, s->stored->name,
+            back ? FORMATS_BACK_KINDS : FORMATS_KINDS, &s->plan->arena);
+
+        for (size_t i = 0; status == STATUS_OK && i < s->stored->nsteps; i++)
+            status = check_kind(s, &s->stored->steps[i], back, &kinds, diag);
+    }
+    return status;
+}
+
 /* The timeout of a request is called HANDLER#COMMAND_ID. */
 static enum status count_deadlines(const struct saga_names *s,
                                    struct text handler, int64_t *count,
@@ -298,6 +348,8 @@ enum status saga_names_inspect(const struct saga_names *saga, struct diag *diag)
         status = check_order(saga, diag);
     if (status == STATUS_OK)
         status = check_replies(saga, diag);
+    if (status == STATUS_OK)
+        status = check_kinds(saga, diag);
     if (status == STATUS_OK)
         status = check_deadlines(saga, diag);
     if (status == STATUS_OK)

@@ -13,6 +13,7 @@ struct listed {
     bool consumes, decides;
     const struct publisher *publisher;
     const char *address, *target;
+    const char *saga, *step; /* of a call */
 };
 
 static void field_members(struct result *r, const void *value)
@@ -29,16 +30,19 @@ static void step_members(struct result *r, const void *value)
 
     result_text(r, "name", step->name);
     result_text(r, "aggregate?", step->forward.aggregate);
-    if (result_if(r, step->forward.aggregate.data == NULL))
-        result_text(r, "publisher?", step->forward.to);
+    result_text(r, "publisher?",
+                step->forward.aggregate.data == NULL ? step->forward.to
+                                                     : TEXT_NONE);
+    result_text(r, "call?", step->forward.listener);
     result_text(r, "command", step->forward.command);
     result_bool(r, "pivot", step->pivot);
     if (!result_if(r, step->compensated))
         return;
     result_text(r, "compensation?", step->back.command);
     result_text(r, "compensation_aggregate?", step->back.aggregate);
-    if (result_if(r, step->back.aggregate.data == NULL))
-        result_text(r, "compensation_publisher?", step->back.to);
+    result_text(r, "compensation_publisher?",
+                step->back.aggregate.data == NULL ? step->back.to : TEXT_NONE);
+    result_text(r, "compensation_call?", step->back.listener);
 }
 
 static void declaration_members(struct result *r, const void *value)
@@ -69,6 +73,8 @@ static void declaration_members(struct result *r, const void *value)
         result_texts(r, "internal?", d->internal, d->ninternal);
     result_text(r, "transport?", scheme);
     result_string(r, "target?", item->target);
+    result_string(r, "saga?", item->saga);
+    result_string(r, "step?", item->step);
     if (!result_if(r, item->consumes))
         return;
     result_list(r, "fields?", RESULT_OF(*d->fields, field_members), d->fields,
@@ -101,11 +107,16 @@ static void add_handlers(struct op_call *call, const struct script *script)
                                    d->file, d->line, d, .consumes = true,
                                    .publisher = d->publisher});
     for (d = types->listeners, count = types->nlisteners; count-- > 0; d++)
-        add(call, &(struct listed){d->name,
-                                   d->delivery.mode == DELIVERY_SYNC
-                                       ? "sync_listener"
-                                       : "deferred_listener",
-                                   d->file, d->line, .d = d});
+        if (d->delivery.saga != NULL)
+            add(call, &(struct listed){d->name, "call", d->file, d->line,
+                                       .saga = d->delivery.saga,
+                                       .step = d->delivery.step});
+        else
+            add(call, &(struct listed){d->name,
+                                       d->delivery.mode == DELIVERY_SYNC
+                                           ? "sync_listener"
+                                           : "deferred_listener",
+                                       d->file, d->line, .d = d});
 }
 
 static void add_endpoints(struct op_call *call, const struct script *script)

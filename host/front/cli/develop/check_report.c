@@ -61,7 +61,7 @@ static void policy_members(struct result *r, const void *value)
 
 static void saga_members(struct result *r, const struct declaration *saga)
 {
-    struct text *names = mem_alloc((saga->ntypes + saga->nsteps + 1) *
+    struct text *names = mem_alloc((saga->ntypes + 2 * saga->nsteps + 1) *
                                    sizeof(*names));
     struct text pivot = TEXT_NONE;
     size_t count = 0;
@@ -81,6 +81,14 @@ static void saga_members(struct result *r, const struct declaration *saga)
     }
     result_texts(r, "steps", names, saga->nsteps);
     result_text(r, "pivot?", pivot);
+    count = 0;
+    for (size_t i = 0; i < 2 * saga->nsteps; i++) {
+        names[count] = i % 2 ? saga->steps[i / 2].back.listener
+                             : saga->steps[i / 2].forward.listener;
+        count += names[count].data != NULL;
+    }
+    if (count > 0)
+        result_texts(r, "calls", names, count);
     mem_free(names);
 }
 
@@ -234,9 +242,12 @@ static void declarations_members(struct result *r, const struct script *script)
     struct declaration *list = mem_alloc(
         (nconsumers + types->nlisteners + naggregates + 1) * sizeof(*list));
 
-    for (count = 0; count < nconsumers + types->nlisteners; count++)
-        list[count] = count < nconsumers ? consumers[count]
-                                         : types->listeners[count - nconsumers];
+    for (count = 0; count < nconsumers; count++)
+        list[count] = consumers[count];
+    for (size_t i = 0; i < types->nlisteners; i++)
+        if (types->listeners[i].delivery.saga ==
+            NULL) /* a saga lists its calls */
+            list[count++] = types->listeners[i];
     result_list(r, "declarations",
                 RESULT_OF(struct declaration, consumer_members), list, count);
     for (int decisions = 0; decisions < 2; decisions++) {
