@@ -227,7 +227,8 @@ void saga_steps_release(struct saga_steps *steps, struct saga_steps_turn *turn)
 }
 
 /* Nothing can undo the pivot of a failed saga, so a person must look at each of
- * its commands that may have run. A snooze has had an answer. */
+ * its commands that may have run. A rejection also answers the snoozes before
+ * it. */
 static void review_pivot(struct saga_steps *steps, struct saga_steps_turn *turn)
 {
     if (saga_steps_course(steps) != SAGA_STEPS_GIVEN_UP)
@@ -240,7 +241,8 @@ static void review_pivot(struct saga_steps *steps, struct saga_steps_turn *turn)
         if (round == NULL || row->step == SAGA_STEP_GONE ||
             !saga_rows_rule(steps, row)->pivot)
             continue;
-        if (!is_in_doubt(steps, row) || round->unanswered <= round->snoozed) {
+        if (!is_in_doubt(steps, row) || (row->state == SAGA_STEP_FAILED &&
+                                         round->unanswered <= round->snoozed)) {
             saga_round_settle(steps, row, SAGA_ROUND_UNKNOWN_PIVOT);
         } else if (round->problem == SAGA_ROUND_NO_PROBLEM) {
             saga_round_raise(steps, row, SAGA_ROUND_UNKNOWN_PIVOT);
@@ -394,6 +396,16 @@ static size_t step_after(const struct saga_steps *steps,
     return next;
 }
 
+/* Whether the compensation of a call has yet to be built, and so will see its
+ * result. It may be held, or wait for that of another round. */
+static bool precedes_compensation(const struct saga_steps *steps,
+                                  const struct saga_step_row *row)
+{
+    return saga_rows_is_held(row) ||
+           (row->state == SAGA_STEP_TIMED_OUT && is_to_be_undone(steps, row) &&
+            saga_round_is_call(saga_round_find(steps, &row->command_id)));
+}
+
 static void succeed(struct saga_steps *steps, struct saga_steps_turn *turn,
                     struct saga_step_row *row)
 {
@@ -414,7 +426,7 @@ static void succeed(struct saga_steps *steps, struct saga_steps_turn *turn,
         end_wait(turn, row, SAGA_STEP_SUCCEEDED);
         row->reason = TEXT_NONE;
         go_on(steps, turn, step_after(steps, row));
-    } else if (saga_rows_is_held(row)) {
+    } else if (precedes_compensation(steps, row)) {
         row->answered_at = steps->now;
         row->changed = turn->noted = true;
     } else if (row->state == SAGA_STEP_FAILED || row->answered_at == 0) {

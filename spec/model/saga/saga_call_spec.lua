@@ -18,7 +18,9 @@ dialect.each(function(database)
       rig.host:call("jobs.resume", { listener = listener })
       rig:run()
     end
-    local function unfinished() return rig:value "SELECT count(*) AS value FROM MOONTIDE_JOBS WHERE status <> 'done'" end
+    local function unfinished()
+      return rig:value "SELECT count(*) AS value FROM MOONTIDE_JOBS WHERE status <> 'done'"
+    end
 
     local function refused(pattern, ...)
       local done, problem = pcall(order.call, order, ...)
@@ -86,6 +88,14 @@ dialect.each(function(database)
         order:wait "2m"
         assert.same({ "pay COMPENSATED, ship FAILED", problems }, { order:states(), order:problems() })
       end
+    end)
+
+    it("reports a replaced pivot that has snoozed, because the service was still working on it", function()
+      order:answer("ship", 202, 402)
+      order:give "Placed"
+      order:order("retry", { fresh = true, force = true })
+      assert.same({ "pay COMPENSATED, ship REPLACED, ship FAILED", "ship unknown_pivot" },
+        { order:states(), order:problems() })
     end)
 
     it("withdraws a call that no worker has claimed", function()
@@ -220,6 +230,21 @@ dialect.each(function(database)
       assert.same({ "pay REPLACED, pay FAILED, pay COMPENSATED", "pay pay refund" }, { order:states(), order:paths() })
       assert.same({ 2, order.requests[1].key }, { order.requests[2].json.version, order.requests[3].json.undoes })
       assert.equal("compensated", order:call("show").outcome)
+    end)
+
+    it("compensates a replacement once if its result meets a cancellation", function()
+      order:answer("pay", 504, 200)
+      order:give "Placed"
+      pause "order:pay"
+      order:order("retry", { fresh = true, force = true })
+      rig.host:pause "order"
+      order:give "Stop"
+      resume "order:pay"
+      rig.host:resume "order"
+      order:wait "1m"
+      assert.equal("pay pay refund refund", order:paths())
+      assert.same({ order.requests[2].key, { pay = { id = "pay2" } } },
+        { order.requests[4].json.undoes, order.requests[4].json.results })
     end)
 
     it("replaces a call that has not run, without force or a compensation", function()
