@@ -100,7 +100,8 @@ local function failure_of(host)
     end
   end
   for _, job in ipairs(host:jobs()) do
-    if job.last_error and not job.last_error:find(INJECTED, 1, true) then
+    local excused = host.excused and host.excused[job.id] -- walk_failures judges its calls itself
+    if job.last_error and not excused and not job.last_error:find(INJECTED, 1, true) then
       return ("%s could not handle %s: %s"):format(job.listener, job.type, job.last_error)
     end
   end

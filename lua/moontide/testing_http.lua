@@ -17,8 +17,9 @@ local function response_to(mocks, request)
   return { error = "no host:mock_http matches " .. request.url }
 end
 
+--- If the result gets a function `intercept`, it answers each request, and may call `respond` for the mocks' answer.
 ---@param core any a host of moontide.core
----@return { mocks: table[], requests: table[] }
+---@return { mocks: table[], requests: table[], intercept: (fun(request: table, respond: function): table)? }
 function http.attach(core)
   local service = { mocks = {}, requests = {} }
   core:answer_http(function(method, url, headers, body)
@@ -26,7 +27,8 @@ function http.attach(core)
     local request = { method = method, url = url, headers = headers, body = body }
     if is_json then request.json = value end
     table.insert(service.requests, request)
-    local answer, lines = response_to(service.mocks, request), {}
+    local function respond() return response_to(service.mocks, request) end
+    local answer, lines = service.intercept and service.intercept(request, respond) or respond(), {}
     if answer.error then error(answer.error, 0) end
     for name, text in pairs(answer.headers or {}) do lines[#lines + 1] = ("%s: %s\n"):format(name, text) end
     local content = answer.json ~= nil and json.encode(answer.json) or answer.body

@@ -137,7 +137,7 @@ end
 -- Between which times the host has worked: what it schedules counts from there.
 local function act(self, work)
   local from = self.host:now()
-  if work then work(self.host) else self.host:run() end
+  if work then work(self.host) else self.host:run { failures = self.failures } end
   self.acted = { from = from, to = self.host:now() }
   return self
 end
@@ -275,6 +275,17 @@ local function deadlines_of(self, fields)
   return stored.pick(list, fields)
 end
 
+--- Returns the names of the listeners that run the calls of the saga's steps.
+---@return string[]
+function Saga:call_listeners()
+  local names = {}
+  for _, step in ipairs(self.declaration.steps or {}) do
+    names[#names + 1] = step.forward.listener
+    names[#names + 1] = step.back and step.back.listener or nil
+  end
+  return names
+end
+
 -- What happens first behind the host's time, as RFC 3339 text: a deadline of the
 -- saga, a timeout of a step, another attempt of one of these or of a message.
 local function next_time(self)
@@ -286,6 +297,11 @@ local function next_time(self)
     end
   end
   may_be(self.host:next_retry(self.declaration.name))
+  for _, listener in ipairs(self:call_listeners()) do
+    for _, job in ipairs(self.host:jobs { listener = listener, status = "pending" }) do
+      if job.key == self.id then may_be(job.next_attempt_at) end
+    end
+  end
   for _, deadline in ipairs(deadlines_of(self, "next_retry_at status")) do
     if deadline.status ~= "DEAD_LETTER" then may_be(deadline.next_retry_at) end
   end
@@ -375,10 +391,13 @@ end
 
 ---@param step string
 ---@param payload? table
+---@param options? { command?: boolean, compensation?: boolean }
 ---@return table self
-function Saga:confirm(step, payload)
+function Saga:confirm(step, payload, options)
+  options = self.kit.check_words(options or {}, { "command", "compensation" }, "confirm")
   local json = payload and require("moontide.core").json_encode(payload)
-  return operate(self, "confirm", { step = step, payload = json })
+  return operate(self, "confirm",
+    { step = step, payload = json, command = options.command, compensation = options.compensation })
 end
 
 --- run(): what is there happens, such as a message that is tried again.
@@ -395,7 +414,7 @@ end
 function Saga:restart()
   return act(self, function(host)
     host:restart()
-    host:run()
+    host:run { failures = self.failures }
   end)
 end
 
@@ -447,8 +466,8 @@ end
 -- order of the declaration.
 function Saga:history()
   local saga = shown(self)
-  return stored.pick(saga and saga.steps or {},
-    "step round state command_id compensation_id sends compensation_sends deadline_at reason=failure_reason operator")
+  return stored.pick(saga and saga.steps or {}, [[step round state command_id compensation_id sends compensation_sends
+    deadline_at reason=failure_reason operator result]])
 end
 
 --- next_due(): when its next deadline or the next timeout of a step is, as RFC
@@ -489,7 +508,24 @@ local function store_given(self, events)
   self.host:run()
 end
 
-local OPTIONS = { id = true, host = true, given = true }
+--- The newest mock answers, so the longest prefix is added last.
+---@param host table
+---@param mocks table<string, table|function>
+local function add_mocks(host, mocks)
+  local prefixes = {}
+  for prefix in pairs(mocks) do prefixes[#prefixes + 1] = prefix end
+  table.sort(prefixes)
+  for _, prefix in ipairs(prefixes) do host:mock_http(prefix, mocks[prefix]) end
+end
+
+---@param self table
+---@param options table
+local function prepare(self, options)
+  add_mocks(self.host, options.mock_http or {})
+  if options.given then store_given(self, options.given) end
+end
+
+local OPTIONS = { id = true, host = true, given = true, mock_http = true, failures = true }
 
 return function(kit)
   return function(declaration, options)
@@ -498,6 +534,9 @@ return function(kit)
     end
     options = options or {}
     if options.given ~= nil then check_given(options.given) end
+    if type(options.mock_http or {}) ~= "table" or (options.mock_http or {})[1] ~= nil then
+      error('mock_http takes responses by the start of their URL, as in { ["https://pay.example/"] = {} }', 2)
+    end
     local settings = { app = kit.folders(declaration.file) }
     for key, value in pairs(options) do
       if not OPTIONS[key] then settings[key] = value end
@@ -510,10 +549,9 @@ return function(kit)
     host.core:stand(true) -- else what the machine takes would come to each deadline that is set
     local saga = setmetatable({
       kit = kit, declaration = declaration, id = options.id or "S-1", first_id = options.id or "S-1",
-      host = host, owned = options.host == nil, firsts = {},
+      host = host, owned = options.host == nil, firsts = {}, failures = options.failures,
     }, Saga)
-    if options.given == nil then return saga end
-    local good, why = pcall(store_given, saga, options.given)
+    local good, why = pcall(prepare, saga, options)
     if good then return saga end
     saga:close()
     error(why, 0)

@@ -4,6 +4,8 @@
 -- The kit is relay and receivers here: it takes what is staged, answers as the
 -- steps say, and lets time pass when nothing else is left to do. A scenario is
 -- one walk through the saga, with one thing that goes wrong.
+local calls = require "moontide.walk_calls"
+
 local TURNS = 150 -- of one walk; a saga that takes more goes round in circles
 local SHOWN = 40 -- lines of what happened
 local AT_REST = { SUCCEEDED = true, FAILED = true, TIMED_OUT = true, COMPENSATED = true, SKIPPED = true }
@@ -39,10 +41,13 @@ local function of_command(add, i, step)
 end
 
 --- The last step whose failure has the others undone, and how it fails.
-local function last_failure(steps, skipped)
+local function last_failure(steps, skipped, probe)
   for i = #steps, 1, -1 do
     local step = steps[i]
-    if not skipped[step.name] and not step.retriable and #step.forward.succeeds > 0 then
+    if step.forward.call and not skipped[step.name] and not step.retriable then
+      if probe.rejections[step.name] then return { step = i, fault = "declined", request = probe.requests[i] } end
+      if not step.pivot then return { step = i, fault = "idle" } end
+    elseif not skipped[step.name] and not step.retriable and #step.forward.succeeds > 0 then
       if #step.fails > 0 then return { step = i, fault = "declined", by = step.fails[1] } end
       if not step.pivot then return { step = i, fault = "lost" } end
     end
@@ -59,8 +64,9 @@ local BACK = {
 ---@param i integer
 ---@param step table
 ---@param event_type string
-local function of_cancellation(add, i, step, event_type)
-  if #step.forward.succeeds == 0 then return end
+---@param requests integer? of the step's call
+local function of_cancellation(add, i, step, event_type, requests)
+  if not step.forward.call and #step.forward.succeeds == 0 then return end
   local undone = not step.pivot and not step.retriable
   local function variant(text, cancel, fault)
     cancel.step, cancel.type = i, event_type
@@ -70,6 +76,12 @@ local function of_cancellation(add, i, step, event_type)
   variant("", {})
   variant(", twice", { twice = true })
   variant(", and the worker is killed", { kill = true })
+  if step.forward.call then
+    if (requests or 0) > 0 then
+      variant(", whose response is lost", {}, { step = i, fault = "silent", request = requests })
+    end
+    return
+  end
   variant(", whose command is lost", {}, { step = i, fault = "lost" })
   if undone then
     variant(", which is done only after the end", {}, { step = i, fault = "after the end" })
@@ -77,9 +89,10 @@ local function of_cancellation(add, i, step, event_type)
   end
 end
 
---- `branch` forces the result of one step's `when`, or is empty.
-local function scenarios_of(declaration, branch, skipped)
-  local steps, list = declaration.steps, {}
+--- `branch` forces the result of one step's `when`, or is empty. `probe` has the skipped steps and the number of each
+--- call's requests in the run without failures, and the option `rejections`.
+local function scenarios_of(declaration, branch, probe)
+  local steps, list, skipped = declaration.steps, {}, probe.skipped
   local function add(name, first, outcome, second)
     list[#list + 1] = { name = name .. (branch.name or ""), outcome = outcome, faults = { first, second },
       branch = branch }
@@ -89,12 +102,16 @@ local function scenarios_of(declaration, branch, skipped)
   add("the start comes twice", { fault = "twice" }, "completed")
   add("the worker is killed after the start", { fault = "killed" }, "completed")
   for i, step in ipairs(steps) do
-    if not skipped[step.name] then of_command(add, i, step) end
+    if step.forward.call and not skipped[step.name] then
+      calls.add_scenarios(add, i, step, probe.requests[i] or 0, probe.rejections[step.name] ~= nil)
+    elseif not skipped[step.name] then
+      of_command(add, i, step)
+    end
   end
-  local failure = last_failure(steps, skipped)
+  local failure = last_failure(steps, skipped, probe)
   for i, step in ipairs(steps) do
     if failure and step.back and not step.back.aggregate and i < failure.step and not skipped[step.name] then
-      for _, what in ipairs(BACK) do
+      for _, what in ipairs(step.back.call and calls.BACK or BACK) do
         add(("the compensation of %s %s"):format(describe(step, ""):sub(1, -2), what[2]), failure, "cancelled",
           { step = i, back = true, fault = what[1] })
       end
@@ -104,7 +121,7 @@ local function scenarios_of(declaration, branch, skipped)
   end
   for _, event_type in ipairs(declaration.cancels or {}) do
     for i, step in ipairs(steps) do
-      if not skipped[step.name] then of_cancellation(add, i, step, event_type) end
+      if not skipped[step.name] then of_cancellation(add, i, step, event_type, probe.requests[i]) end
     end
     add(("%s arrives after the end"):format(event_type), {}, "completed").cancel = { type = event_type }
   end
@@ -355,6 +372,7 @@ function Walk:turn()
     self:give(next_one.event, next_one.kill)
     return true
   end
+  if self.calls:turn() then return true end
   if self:waits() then
     if self.saga:next_due() == nil then fail("%s", self:why_it_waits()) end
     local kill = self.kill_at_timeout
@@ -366,7 +384,7 @@ function Walk:turn()
     self:release(false)
     return true
   end
-  return self:release(false) or self:release(true) or self:cancel(nil)
+  return self:release(false) or self:release(true) or self.calls:deliver_late() or self:cancel(nil)
 end
 
 -- ------------------------------------------------------------------ verdict
@@ -470,6 +488,7 @@ function Walk:judge()
 end
 
 function Walk:run()
+  self.calls = calls.new(self)
   local start = self:fault(nil)
   self:give(self.options.start, start == "killed")
   if start == "twice" then
@@ -484,7 +503,7 @@ function Walk:run()
   self:judge()
 end
 
-local OPTIONS = { start = true, replies = true, receivers = true, check = true, only = true }
+local OPTIONS = { start = true, replies = true, receivers = true, check = true, only = true, rejections = true }
 
 local function check_arguments(declaration, options)
   if type(declaration) ~= "table" or declaration.kind ~= "saga" or #(declaration.steps or {}) == 0 then
@@ -493,6 +512,14 @@ local function check_arguments(declaration, options)
     error("walk_failures takes the event that starts the saga: { start = moontide.event(type, payload) }", 3)
   elseif options.database ~= nil then
     error("walk_failures creates its own databases; DATABASE_URL names the server for them", 3)
+  end
+  local has_call = {}
+  for _, step in ipairs(declaration.steps) do has_call[step.name] = step.forward.call end
+  for name, response in pairs(options.rejections or {}) do
+    if not has_call[name] or type(response) ~= "table" then
+      error(("walk_failures: rejections has %q; it takes an HTTP response for each name of a step with a call, as in "
+        .. "{ payment = { status = 402 } }"):format(name), 3)
+    end
   end
 end
 
@@ -506,10 +533,10 @@ end
 
 return function(kit)
   --- One scenario, on a saga that has not begun.
-  local function walk(saga, options, scenario)
+  local function walk(saga, options, scenario, requests)
     local self = setmetatable({
       saga = saga, declaration = saga.declaration, options = options, scenario = scenario, effects = {}, seen = {},
-      queue = {}, delayed = {}, happened = {}, trace = {},
+      queue = {}, delayed = {}, happened = {}, trace = {}, requests = requests,
     }, Walk)
     local good, why = pcall(self.run, self)
     if good then return end
@@ -526,31 +553,33 @@ return function(kit)
       if not OPTIONS[key] then settings[key] = value end
     end
     local why, count = nil, 0
+    local function new_probe() return { skipped = {}, requests = {}, rejections = options.rejections or {} } end
     local function try(scenario)
       count = count + 1
       local saga = first and kit.saga(declaration, { host = first.host, id = "S-" .. count })
         or kit.saga(declaration, settings)
       -- A run may use up what the given events provide, so each run then has its own database.
       if first == nil and not options.given and ids_are_free(declaration, options.start) then first = saga end
-      why = walk(saga, options, scenario)
-      local skipped = skipped_in(saga)
+      local probe = new_probe()
+      why = walk(saga, options, scenario, probe.requests)
+      probe.skipped = skipped_in(saga)
       if saga ~= first then saga:close() end
-      return skipped
+      return probe
     end
-    local function walk_branch(branch, is_conditional)
-      local probes = is_conditional or options.given and options.only
-      local skipped = probes and try(scenarios_of(declaration, branch, {})[1]) or {}
-      for _, scenario in ipairs(scenarios_of(declaration, branch, skipped)) do
+    local function walk_branch(branch, varies)
+      local probe = new_probe()
+      if varies or options.given and options.only then probe = try(scenarios_of(declaration, branch, probe)[1]) end
+      for _, scenario in ipairs(scenarios_of(declaration, branch, probe)) do
         if why == nil and (options.only == nil or scenario.name:find(options.only, 1, true)) then
           names[#names + 1] = scenario.name
           try(scenario)
         end
       end
-      return skipped
+      return probe.skipped
     end
-    local is_conditional = false
-    for _, step in ipairs(declaration.steps) do is_conditional = is_conditional or step.when ~= nil end
-    local skipped = walk_branch({}, is_conditional)
+    local varies = false -- whether the scenarios depend on a first run
+    for _, step in ipairs(declaration.steps) do varies = varies or step.when ~= nil or step.forward.call ~= nil end
+    local skipped = walk_branch({}, varies)
     for i, step in ipairs(declaration.steps) do
       if step.when and why == nil then
         local runs = skipped[step.name] == true

@@ -79,6 +79,14 @@ cases["testing-sagas: Earlier events"] = function(case, code)
   })
 end
 
+cases["testing-sagas: Calls"] = function(case, code)
+  passes(case, test(code), { order = [[return moontide.saga "order" { id = moontide.by "order_id",
+    starts = { "order.Placed" }, steps = { { name = "payment", timeout = "10m",
+      call = function(message, ctx) ctx:http { url = "https://pay.example/charges", json = message } end,
+      compensate = { call = function(_, ctx) ctx:http { url = "https://pay.example/refunds", json = ctx.call_id } end },
+    } } }]] }, 'return { http = { allow = { "pay.example" } } }')
+end
+
 cases["testing-sagas: Associations"] = function(case, code)
   passes(case, test([[local saga = testing.saga(require "handlers.order")
     saga:start(moontide.event("order.Placed", { total = 10 }))
