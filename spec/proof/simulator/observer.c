@@ -137,6 +137,8 @@ void observer_open(const struct plan *plan)
         load(plan, "rollouts.sql");
     if ((plan->parts & PLAN_CRASHES) != 0)
         load(plan, "crashes.sql");
+    if ((plan->parts & PLAN_CALLS) != 0)
+        load(plan, "calls.sql");
     if ((plan->parts & PLAN_ARCHIVES) != 0)
         load(plan, "archives.sql");
     if ((plan->parts & PLAN_PEOPLE) != 0)

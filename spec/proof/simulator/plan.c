@@ -55,6 +55,9 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 /* These seeds, and every 23rd one after them, withdraw a canary. */
 #define CANARY_SEEDS_FIRST 115
 #define CANARY_SEEDS_LAST  117
+/* These seeds, and every eleventh one after them, run a saga with calls. */
+#define CALL_SEEDS_FIRST 118
+#define CALL_SEEDS_LAST  123
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -203,6 +206,20 @@ static void plan_crashes(struct plan *plan, uint64_t seed)
     crash_at(sites[seed % 3]);
 }
 
+/* A failover would lose claims whose calls the service has seen. Every second
+ * seed stops a worker just after a claim, until the step has timed out. */
+static void plan_calls(struct plan *plan, uint64_t seed)
+{
+    plan->nodes = 2;
+    plan->failovers = 0;
+    plan->deploys = false;
+    plan->parts = PLAN_CALLS;
+    if (seed % 2 == 0)
+        plan->faults = (struct fault_plan){
+            .after = "retried_at",
+            .kind = seed % 4 == 0 ? FAULT_KILL_AFTER : FAULT_FREEZE};
+}
+
 void plan_draw(struct plan *plan, uint64_t seed)
 {
     static const int batches[] = {1, 3, 8, 500};
@@ -228,6 +245,9 @@ void plan_draw(struct plan *plan, uint64_t seed)
     plan->faults.thaws = chance_one_in(2);
     if (seed >= DEADLINE_SEEDS_FIRST && seed <= DEADLINE_SEEDS_LAST)
         plan_deadlines(plan);
+    else if (seed >= CALL_SEEDS_FIRST &&
+             (seed <= CALL_SEEDS_LAST || seed % 11 == 0))
+        plan_calls(plan, seed);
     else if (seed >= CANARY_SEEDS_FIRST &&
              (seed <= CANARY_SEEDS_LAST || seed % 23 == 0))
         plan_withdrawal(plan, seed);

@@ -27,7 +27,8 @@ enum plan_part {
     PLAN_CHANGES = 32,
     PLAN_CRASHES = 64,
     PLAN_ROLLOUTS = 128,
-    PLAN_LETTERS = 256
+    PLAN_CALLS = 256,
+    PLAN_LETTERS = 512
 };
 
 /** What happens while a canary is absent for the first time. */

@@ -4,11 +4,14 @@
 #include "fault.h"
 #include "json_functions.h"
 #include "node.h"
+#include "observer.h"
 #include "task.h"
+#include "trace.h"
 
 #include <malloc.h>
 #include <sqlite3.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define JULIAN_1970_MS INT64_C(210866760000000)
 #define HEAP_STEP      (64 << 20)
@@ -68,6 +71,20 @@ static void handling(sqlite3_context *context, int count, sqlite3_value **args)
     fault_handling(sqlite3_value_int(args[0]), sqlite3_value_int(args[1]));
 }
 
+/* serve(action, n, step, id) adds a request to the ledger of calls.sql. */
+static void serve(sqlite3_context *context, int count, sqlite3_value **args)
+{
+    const char *action = (const char *)sqlite3_value_text(args[0]);
+
+    (void)context, (void)count;
+    if (strcmp(action, "call") != 0)
+        trace_count(strcmp(action, "undo") == 0 ? "compensated result"
+                                                : "compensated unknown call");
+    observer_record("INSERT INTO served VALUES (NULL, %Q, %d, %Q, %Q)", action,
+                    sqlite3_value_int(args[1]), sqlite3_value_text(args[2]),
+                    sqlite3_value_text(args[3]));
+}
+
 static void is_calm(sqlite3_context *context, int count, sqlite3_value **args)
 {
     (void)count, (void)args;
@@ -84,6 +101,8 @@ static int add_functions(sqlite3 *db, char **error,
                                 lease_taken, NULL, NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "handling", 2, SQLITE_UTF8, NULL, handling,
                                 NULL, NULL) != SQLITE_OK ||
+        sqlite3_create_function(db, "serve", 4, SQLITE_UTF8, NULL, serve, NULL,
+                                NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "is_calm", 0, SQLITE_UTF8, NULL, is_calm,
                                 NULL, NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "is_reloading", 0, SQLITE_UTF8, NULL,
