@@ -3,6 +3,10 @@ local RELEASE = require "release"
 
 local common = {}
 
+---Adds the typed events of a command with the number `n`. handlers/extras.lua replaces it.
+---@type fun(event: table, n: integer): table
+common.with_typed = function(event) return event end
+
 ---Fails as the payload asks. Handlers call it last, so that their effects must be undone.
 ---The payload of a job has no `error`.
 ---@param event { payload: table }

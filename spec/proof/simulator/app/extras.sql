@@ -13,6 +13,8 @@ WITH added AS MATERIALIZED (SELECT key, n, place FROM events WHERE type = 'Added
 SELECT value, added.key, n, place FROM added, json_each('["joined added", "joined echoed", "book"]')
 UNION ALL SELECT 'firsts', '' || (member(payload, 'n')), n, place FROM added
   JOIN event_store ON aggregate_type = 'thing' AND aggregate_id = key AND sequence_no = 0
+UNION ALL SELECT iif(n % 3 = 1, 'Receipted', 'Booked'), type || n, n, place FROM events
+  WHERE type IN ('Deposited', 'Credited', 'Reserved', 'Claimed') AND n % 3 <> 2
 UNION ALL SELECT 'inline', '' || n, n, place FROM added WHERE n % 4 = 0
 UNION ALL SELECT value, '' || n, n, place FROM added, json_each('["later", "shop", "errand"]') WHERE n % 3 = 1;
 

@@ -1,4 +1,5 @@
 local moontide = require "moontide"
+local common = require "common"
 -- Each release counts in another unit, so a snapshot of another release gives a wrong number.
 local UNIT = require "release"
 
@@ -8,7 +9,8 @@ local UNIT = require "release"
 local function counted(event_type)
   return function(state, args)
     assert(state.count / UNIT >= (args.confirmed or 0), "the state lacks confirmed events")
-    return moontide.event(event_type, { n = args.n, before = state.count / UNIT, args = args, previous = state.last })
+    local payload = { n = args.n, before = state.count / UNIT, args = args, previous = state.last }
+    return common.with_typed(moontide.event(event_type, payload), args.n)
   end
 end
 
@@ -37,7 +39,8 @@ return {
     apply = { Claimed = function(state) state.taken = true end },
     run = function(state, args)
       if state.taken then return moontide.reject(args.reason, args) end
-      return moontide.event("Claimed", args, { aggregate_type = "claim", aggregate_id = tostring(args.n) })
+      local stream = { aggregate_type = "claim", aggregate_id = tostring(args.n) }
+      return common.with_typed(moontide.event("Claimed", args, stream), args.n)
     end,
   },
 }

@@ -17,7 +17,27 @@ local function add(sign)
   return function(state, event) state.count = (state.count or 0) + sign * #event.payload.seen end
 end
 
+-- A third of the commands start a job, and another third run a synchronous listener.
+function common.with_typed(event, n)
+  local typed = ({ "Booked", "Receipted" })[n % 3 + 1]
+  return { event, typed and moontide.event(typed, { n = n, of = event.type }) }
+end
+
+---@param event { payload: { n: integer, of: string } }
+---@param ctx table
+local function note_command(event, ctx)
+  ctx:execute("INSERT INTO notes (consumer, key, n) VALUES (?, ?, ?)", event.type, event.payload.of .. event.payload.n,
+    event.payload.n)
+end
+
+local OF_COMMAND = { n = moontide.types.integer(), of = moontide.types.text() }
+
 return {
+  moontide.event_type "Receipted" { store = "typed", fields = OF_COMMAND },
+  moontide.event_type "Booked" { store = "typed", fields = OF_COMMAND },
+  moontide.listener "receipts" { delivery = "deferred", on = { Receipted = note_command } },
+  moontide.listener "bookings" { delivery = "sync", tables = "notes.sql", on = { Booked = note_command } },
+
   moontide.projection "joined" { source = { "event-store", "event-capture" },
     key = function(event) return event.key end,
     on = { Added = remember "added", Echoed = remember "echoed" } },
