@@ -123,15 +123,27 @@ static enum status queue_on(struct check *c, enum sql_statement statement,
     return status;
 }
 
-static enum status try_tables(struct check *c, enum sql_statement statement,
-                              struct diag *diag)
+/* The first test does not wait, because it could miss the end of a long lock.
+ * Without the privilege, a test for reading still finds the exclusive locks.
+ * The last table is the counter, which every host with a saga may update. */
+static enum sql_statement probe_of(const struct check *c, size_t table)
+{
+    if (c->lock->denied && table + 1 < c->count)
+        return SQL_LOCKED_TABLE_PROBE;
+    return c->lock->state == APPEND_LOCK_ABSENT &&
+                   has_statement(c->db, SQL_APPEND_PROBE)
+               ? SQL_APPEND_PROBE
+               : SQL_APPEND_PROBE_TIMED;
+}
+
+static enum status try_tables(struct check *c, struct diag *diag)
 {
     int64_t failed = 0;
     enum status status = STATUS_OK;
 
     for (size_t t = 0; status == STATUS_OK && t < c->count; t++) {
         failed = (int64_t)t;
-        status = queue_on(c, statement, c->tables[t].data, failed, diag);
+        status = queue_on(c, probe_of(c, t), c->tables[t].data, failed, diag);
     }
     if (status == STATUS_OK)
         status = db_flush(c->db, &failed, diag);
@@ -144,25 +156,13 @@ static enum status try_tables(struct check *c, enum sql_statement statement,
     return STATUS_OK;
 }
 
-/* The first test does not wait, because it could miss the end of a long lock.
- * Without the privilege, a test for reading still finds the exclusive locks. */
-static enum sql_statement probe_of(const struct check *c)
-{
-    if (c->lock->denied)
-        return SQL_LOCKED_TABLE_PROBE;
-    return c->lock->state == APPEND_LOCK_ABSENT &&
-                   has_statement(c->db, SQL_APPEND_PROBE)
-               ? SQL_APPEND_PROBE
-               : SQL_APPEND_PROBE_TIMED;
-}
-
 /* --- a check -------------------------------------------------------------- */
 
 static enum status find(struct check *c, struct diag *diag)
 {
     if (shows_locks(c->db))
         return c->lock->denied ? STATUS_OK : find_blocker(c, diag);
-    return c->positions != NULL ? try_tables(c, probe_of(c), diag) : STATUS_OK;
+    return c->positions != NULL ? try_tables(c, diag) : STATUS_OK;
 }
 
 /* Sets *served unless a writer that has waited still lacks its position. */

@@ -158,6 +158,25 @@ for _, name in ipairs { "postgres", "mysql" } do
         assert.equal("paid unpaid", voided())
       end)
 
+      it("needs no privilege beyond those that the plan prints", function()
+        place(database)
+        app:configure "schema = { create = false }"
+        local role = ("spec_%s"):format(app.root:match "(%w+)$"):lower()
+        local words = ({ postgres = { "ROLE %s LOGIN PASSWORD", "DROP OWNED BY %s; DROP ROLE %s" },
+          mysql = { "USER %s IDENTIFIED BY", "DROP USER %s" } })[name]
+        app.db:execute(("CREATE %s 'secret'"):format(words[1]:format(role)))
+        app:on_close(function() app.db:execute(words[2]:format(role, role)) end)
+        app.db:execute(app:expect(3, "plan", "--user", role).out:match "GRANT [^\n]*")
+        local url = app.db.url:gsub("://[^/@]*@", "://" .. role .. ":secret@")
+        local migration = lock("shared", name == "mysql" and "EVENT_STORE_GLOBAL_POSITION" or nil)
+        make_due()
+        assert.matches(WAITS, app:expect(0, "run", "--until-idle", "--database", url).err)
+        assert.equal("", voided())
+        migration.release()
+        app:ok("run", "--until-idle", "--database", url)
+        assert.equal("paid unpaid", voided())
+      end)
+
       it("fires beside a long reader and an open writer", function()
         place(database)
         app.db:hold_snapshot()
