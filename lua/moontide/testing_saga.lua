@@ -275,17 +275,6 @@ local function deadlines_of(self, fields)
   return stored.pick(list, fields)
 end
 
---- Returns the names of the listeners that run the calls of the saga's steps.
----@return string[]
-function Saga:call_listeners()
-  local names = {}
-  for _, step in ipairs(self.declaration.steps or {}) do
-    names[#names + 1] = step.forward.listener
-    names[#names + 1] = step.back and step.back.listener or nil
-  end
-  return names
-end
-
 -- What happens first behind the host's time, as RFC 3339 text: a deadline of the
 -- saga, a timeout of a step, another attempt of one of these or of a message.
 local function next_time(self)
@@ -297,7 +286,7 @@ local function next_time(self)
     end
   end
   may_be(self.host:next_retry(self.declaration.name))
-  for _, listener in ipairs(self:call_listeners()) do
+  for _, listener in ipairs(self.listeners) do
     for _, job in ipairs(self.host:jobs { listener = listener, status = "pending" }) do
       if job.key == self.id then may_be(job.next_attempt_at) end
     end
@@ -508,6 +497,18 @@ local function store_given(self, events)
   self.host:run()
 end
 
+--- Returns the names of the listeners that run the calls of the saga's steps.
+---@param declaration table
+---@return string[]
+local function listeners_of(declaration)
+  local names = {}
+  for _, step in ipairs(declaration.steps or {}) do
+    names[#names + 1] = step.forward.listener
+    names[#names + 1] = step.back and step.back.listener or nil
+  end
+  return names
+end
+
 --- The newest mock answers, so the longest prefix is added last.
 ---@param host table
 ---@param mocks table<string, table|function>
@@ -550,6 +551,7 @@ return function(kit)
     local saga = setmetatable({
       kit = kit, declaration = declaration, id = options.id or "S-1", first_id = options.id or "S-1",
       host = host, owned = options.host == nil, firsts = {}, failures = options.failures,
+      listeners = listeners_of(declaration),
     }, Saga)
     local good, why = pcall(prepare, saga, options)
     if good then return saga end

@@ -57,7 +57,7 @@ Calls.__index = Calls
 function calls.new(walk)
   local host = walk.saga.host
   local self = setmetatable({ walk = walk, host = host, held = {}, unanswered = {}, late = {} }, Calls)
-  for _, listener in ipairs(walk.saga:call_listeners()) do
+  for _, listener in ipairs(walk.saga.listeners) do
     host.http, host.excused = host.http or http.attach(host.core), host.excused or {}
     host:call("jobs.pause", { listener = listener })
   end

@@ -540,8 +540,9 @@ function Saga:retry(options) end
 --- As `moontide sagas confirm`.
 ---@param step string
 ---@param payload? table of the missing reply
+---@param options? { command?: boolean, compensation?: boolean } the message that must be awaited
 ---@return moontide.testing.Saga
-function Saga:confirm(step, payload) end
+function Saga:confirm(step, payload, options) end
 
 --- As host:run.
 ---@return moontide.testing.Saga
@@ -599,6 +600,8 @@ function Saga:now() end
 function Saga:close() end
 
 ---@class moontide.testing.SagaOptions
+---@field mock_http? table<string, table | function> the responses to the steps' calls, by the start of their URL
+---@field failures? boolean true if a failing handler or call is expected, and raises no error
 ---@field id? string default: "S-1"
 ---@field given? table[] earlier events, which are stored and processed first
 ---@field host? moontide.testing.Host an open host to reuse
@@ -617,6 +620,8 @@ function testing.saga(declaration, options) end
 ---@field given? table[] earlier events of each run; the run without failures must then complete
 ---@field replies? table<string, table | fun(message: moontide.testing.Published): table> reply payloads by type
 ---@field receivers? table<string, fun(message: moontide.testing.Published, delivery: integer): table?, boolean?>
+---@field mock_http? table<string, table | function> the responses to the steps' calls, by the start of their URL
+---@field rejections? table<string, table> by step name, a response that makes the step's call reject
 ---@field check? fun(saga: moontide.testing.Saga, outcome: "completed" | "cancelled")
 ---@field only? string run only scenarios whose names contain this text
 
