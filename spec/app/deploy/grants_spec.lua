@@ -26,6 +26,8 @@ local EVERYTHING = JOBS .. [[
   m.source "shop" { table = "shop", ordered = true,
     columns = { position = "seq", key = "stream", type = "kind", payload = "body" } },
   m.projection "sales" { source = "table:shop", on = { Sold = function(s) s.n = 1 end } },
+  m.saga "calling" { id = function(e) return e.aggregate_id end, start = "beginning", starts = { "thing.Happened" },
+    steps = { { name = "call", timeout = "1h", pivot = true, call = function() return 1 end } } },
   m.saga "watch" { id = function(e) return e.aggregate_id end, start = "beginning", starts = { "thing.Happened" },
     revision = 1, upcast = { [0] = function(state) return state end },
     associations = { parcel = { value = m.by "parcel", events = { "Scanned" } } },

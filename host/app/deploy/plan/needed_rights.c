@@ -6,6 +6,7 @@
 #include "app/tagging.h"
 #include "app/typed_events.h"
 #include "driver/db/db_vouch.h"
+#include "model/saga/saga_steps.h"
 #include "store/schema/columns.h"
 #include "store/schema/keys.h"
 #include "store/schema/rights.h"
@@ -49,13 +50,16 @@ enum need {
     ERASURE = 1 << 29,
     ARCHIVING = 1 << 30,
 };
-#define REVISIONS (1U << 31) /* of a saga's state; too large for an enum */
+/* These are too large for an enum. */
+#define REVISIONS  (UINT64_C(1) << 31) /* of a saga's state */
+#define STEPS      (UINT64_C(1) << 32)
+#define STEP_CALLS (UINT64_C(1) << 33)
 
 /* Every host also reads all core tables. */
 static const struct {
     enum table_id table;
     unsigned rights;
-    unsigned required, optional; /* features */
+    uint64_t required, optional; /* features */
 } NEEDED[] = {
     {TABLE_MARKS, U, HOST, 0},
     {TABLE_CONSUMERS, I | U, HOST, 0},
@@ -112,6 +116,7 @@ static const struct {
     {TABLE_SOURCE_GAPS, ALL, SOURCES, 0},
     {TABLE_SAGA_ASSOCIATIONS, ALL, ASSOCIATIONS, 0},
     {TABLE_SAGA_REVISIONS, ALL, REVISIONS, 0},
+    {TABLE_SAGA_ROUNDS, ALL, STEP_CALLS, STEPS},
     {TABLE_COMMAND_DIGESTS, ALL, STRICT_COMMANDS, 0},
     {TABLE_EVENT_TAGS, ALL, TAGS, 0},
     {TABLE_TAG_RULES, ALL, TAGS, 0},
@@ -136,6 +141,7 @@ static const struct {
     {TABLE_COMMAND_RESULTS, S | U, ERASURE, 0},
     {TABLE_SAGA_INSTANCES, S | U, ERASURE, 0},
     {TABLE_SAGA_STEPS, S | U, ERASURE, 0},
+    {TABLE_SAGA_ROUNDS, S | U, ERASURE, 0},
     {TABLE_OUTBOX, S | U, ERASURE, 0},
     {TABLE_INBOX_LETTERS, S | U, ERASURE, 0},
     {TABLE_JOBS, S | U, ERASURE, 0},
@@ -148,14 +154,14 @@ static const struct {
     {TABLE_JOB_REQUESTS, S, ERASURE, 0},
 };
 
-static unsigned when(bool condition, unsigned features)
+static uint64_t when(bool condition, uint64_t features)
 {
     return condition ? features : 0;
 }
 
-static unsigned consumer_features(const struct declaration *list, size_t count)
+static uint64_t consumer_features(const struct declaration *list, size_t count)
 {
-    unsigned features = HOST;
+    uint64_t features = HOST;
 
     for (size_t i = 0; i < count; i++) {
         const struct declaration *d = &list[i];
@@ -165,6 +171,9 @@ static unsigned consumer_features(const struct declaration *list, size_t count)
                     when(d->kind == DECLARATION_LISTENER, EFFECTS) |
                     when(d->nassociations > 0, ASSOCIATIONS) |
                     when(d->state_revision > 0, REVISIONS) |
+                    when(d->nsteps > 0, STEPS) |
+                    when(saga_steps_have_calls(d->steps, d->nsteps),
+                         STEP_CALLS | JOBS) |
                     when(d->side_by_side, SIDE_BY_SIDE) |
                     when(d->topic, TOPICS);
         for (size_t k = 0; k < d->nsources; k++)
@@ -175,10 +184,10 @@ static unsigned consumer_features(const struct declaration *list, size_t count)
     return features;
 }
 
-static unsigned event_features(const struct script *script)
+static uint64_t event_features(const struct script *script)
 {
     const struct event_types *types = script_event_types(script);
-    unsigned features = when(tagging_is_used(script), TAGS);
+    uint64_t features = when(tagging_is_used(script), TAGS);
     size_t count;
     const struct declaration *aggregates = script_aggregates(script, &count);
 
@@ -200,7 +209,7 @@ static unsigned event_features(const struct script *script)
     return features;
 }
 
-static unsigned features_of(const struct application *app,
+static uint64_t features_of(const struct application *app,
                             const struct script *script)
 {
     const struct settings *settings = app->settings;
@@ -208,7 +217,7 @@ static unsigned features_of(const struct application *app,
     const bool relays = settings->outbox_relay && publishers->count > 0;
     size_t count;
     const struct declaration *list = script_declarations(script, &count);
-    unsigned features = consumer_features(list, count) | event_features(script);
+    uint64_t features = consumer_features(list, count) | event_features(script);
 
     for (size_t i = 0; i < publishers->noutboxes; i++)
         features |= when(publishers->outboxes[i].table != NULL &&
@@ -227,7 +236,7 @@ static unsigned features_of(const struct application *app,
                 RETENTION);
 }
 
-static unsigned listed(enum table_id id, unsigned features, bool required)
+static unsigned listed(enum table_id id, uint64_t features, bool required)
 {
     unsigned rights = 0;
 
@@ -238,9 +247,9 @@ static unsigned listed(enum table_id id, unsigned features, bool required)
     return rights;
 }
 
-static unsigned rights_of(enum table_id id, unsigned features, bool required)
+static unsigned rights_of(enum table_id id, uint64_t features, bool required)
 {
-    return when(required && id < TABLE_FIRST_OPTIONAL, S) |
+    return (required && id < TABLE_FIRST_OPTIONAL ? S : 0) |
            listed(id, features, required);
 }
 
@@ -257,7 +266,7 @@ unsigned needed_rights_to_archive(enum table_id id)
     return listed(id, ARCHIVING, true);
 }
 
-static table_bits required_tables(unsigned features)
+static table_bits required_tables(uint64_t features)
 {
     table_bits tables = 0;
 
@@ -275,7 +284,7 @@ table_bits needed_rights_tables(const struct application *app,
 
 table_bits needed_rights_keys(const struct declaration *list, size_t count)
 {
-    const unsigned features = consumer_features(list, count);
+    const uint64_t features = consumer_features(list, count);
     table_bits tables = TABLES_CORE & ~KEYS_OF_APPENDS;
 
     /* Skip the tables that only unused kinds of consumer write. */
@@ -331,7 +340,7 @@ static void want_declared(struct wants *w, const struct script *script)
 }
 
 /* A user who cannot read the consumers learns the other privileges first. */
-static unsigned rename_features(struct application *app,
+static uint64_t rename_features(struct application *app,
                                 const struct script *script)
 {
     size_t count;
@@ -350,7 +359,7 @@ static unsigned rename_features(struct application *app,
 
 /* The schema version shows whether any application has begun to close streams.
  * Sets *closes then, and returns FIRST_CLOSING if these scripts will begin. */
-static unsigned closing_features(struct application *app, unsigned features,
+static uint64_t closing_features(struct application *app, uint64_t features,
                                  bool *closes)
 {
     bool admits;
@@ -384,7 +393,7 @@ enum status needed_rights_survey(struct application *app,
                                  struct needed_rights *found, struct diag *diag)
 {
     const struct names *names = &app->settings->names;
-    unsigned features = features_of(app, script);
+    uint64_t features = features_of(app, script);
     struct wants w = {.app = app, .columns = COLUMNS_EMPTY};
     bool closes = false;
     enum status status;
@@ -407,9 +416,10 @@ enum status needed_rights_survey(struct application *app,
         const char *name = names_table(names, i, &like);
         const unsigned rights = rights_of(like, features, true);
         const unsigned optional = rights_of(like, features, false) |
-                                  when((later_reads(closes, user) &
-                                        TABLE_BIT(like)) != 0,
-                                       S);
+                                  ((later_reads(closes, user) &
+                                    TABLE_BIT(like)) != 0
+                                       ? S
+                                       : 0);
 
         if (name == NULL)
             continue;
