@@ -9,6 +9,7 @@ local uses = {}
 -- These members need no database, so one run covers them all.
 function uses.fields(ctx)
   for _, log in ipairs { ctx.log.debug, ctx.log.info, ctx.log.warn, ctx.log.error } do log "logged on purpose" end
+  pcall(function() return ctx.call_id end) -- an error in 0.6.0
   return ctx.key, ctx.partition, ctx.attempt, ctx.replaying, ctx.dialect, ctx.delivery_id, ctx:now()
 end
 
