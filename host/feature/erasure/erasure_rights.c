@@ -4,6 +4,7 @@
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "driver/db/shape.h"
+#include "feature/erasure/erasure_work.h"
 #include "model/typed/typed_store.h"
 #include "store/schema/rights.h"
 
@@ -69,6 +70,11 @@ enum status erasure_rights_check(struct application *app, struct diag *diag)
         const char *table = names_table(names, i, &like);
         const unsigned rights = needed_rights_to_erase(app->script, like);
 
+        /* Users of 0.6.0 have no privilege on the rounds, and only calls
+         * require one. */
+        if (like == TABLE_SAGA_ROUNDS &&
+            !erasure_work_has_calls(app->script, NULL))
+            continue;
         if (table != NULL && rights != 0)
             status = want(&w, table, rights, like >= TABLE_FIRST_OPTIONAL,
                           diag);

@@ -396,10 +396,9 @@ enum status erasure_work_has_table(struct erasure_work *work, const char *table,
                              diag);
 }
 
-bool erasure_work_has_calls(const struct erasure_work *work,
-                            const char *saga_type)
+bool erasure_work_has_calls(const struct script *script, const char *saga_type)
 {
-    const struct event_types *types = script_event_types(work->app->script);
+    const struct event_types *types = script_event_types(script);
 
     for (size_t i = 0; i < types->nlisteners; i++) {
         const char *saga = types->listeners[i].delivery.saga;

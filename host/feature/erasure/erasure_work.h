@@ -261,7 +261,6 @@ enum status erasure_work_update(struct erasure_work *work, const char *table,
                                 struct diag *diag) MUST_CHECK;
 
 /** Whether a step of this saga has a `call`. NULL stands for any saga. */
-bool erasure_work_has_calls(const struct erasure_work *work,
-                            const char *saga_type);
+bool erasure_work_has_calls(const struct script *script, const char *saga_type);
 
 #endif

@@ -123,6 +123,38 @@ dialect.servers(function(database)
       end
     end)
 
+    it("gets enough from the plan for calls, and for resolving and deleting their sagas", function()
+      create([[m.saga "order" { id = function(e) return e.key end, start = "beginning", starts = { "thing.Happened" },
+        steps = { { name = "pay", timeout = "1h", pivot = true, call = function() return 1 end } } }]], "")
+      assert.matches("moontide_saga_rounds", grant_missing():lower())
+      app:append { { aggregate_id = "A" } }
+      assert.not_matches("warn", app:expect(0, "run", "--until-idle", "--database", url).err:lower())
+      app:ok("sagas", "resolve", "order", "A", "--note=none", "--database", url)
+      app:ok("sagas", "delete", "order", "A", "--database", url)
+      assert.equal(0, app:count "MOONTIDE_SAGA_ROUNDS")
+    end)
+
+    it("needs no privilege on the rounds for steps without calls", function()
+      create([[m.publisher "out" { to = "stdout:" }, m.event_type "thing.Happened" {
+          personal = { subject = "who", erase = { name = "-" } } },
+        m.saga "order" { id = function(e) return e.key end, start = "beginning", starts = { "thing.Happened" },
+          steps = { { name = "mail", to = "out", command = "Mail", compensate = false } } }]], "")
+      grant_missing()
+      app.db:execute(("GRANT ALL ON %s TO %s"):format(postgres and "ALL TABLES IN SCHEMA " .. app.db:query(
+        "SELECT current_schema() AS s")[1].s or "MOONTIDE_SAGA_ROUNDS", who))
+      revoke("ALL", "MOONTIDE_SAGA_ROUNDS")
+      app:append { { aggregate_id = "A", payload = '{"who":"C-1","name":"Ann"}' }, { aggregate_id = "B" } }
+      app:ok("run", "--until-idle", "--database", url)
+      for _, words in ipairs { { "status" }, { "sagas", "--state=unresolved" }, { "sagas", "show", "order", "A" },
+        { "sagas", "delete", "order", "B" }, postgres and { "forget", "C-1" } or nil } do
+        app:ok("--database", url, unpack(words))
+      end
+      assert.matches("MOONTIDE_SAGA_ROUNDS", app:fails(3, "sagas", "resolve", "--all", "--note=x", "--database", url))
+      app:configure "schema = { create = false }, clock_offset = 3000000"
+      app:ok("run", "--until-idle", "--database", url)
+      assert.equal(0, app:count "SAGA_INSTANCES")
+    end)
+
     it("is told all missing privileges by a start, and by its own plan", function()
       create(JOBS, "partitions = 4,")
       grant_missing()

@@ -84,6 +84,20 @@ dialect.each(function(database)
 
     if database.name ~= "sqlite" then return end
 
+    it("counts the sagas that only a person can settle", function()
+      app = application.new { database = database, handlers = { ["spec.lua"] = [[local m = require "moontide"
+        return m.saga "trip" { id = m.by "id", starts = { "Begun" }, steps = { { name = "book", timeout = "1h",
+          pivot = true, retry = { delay = "1ms" },
+          call = function(_, ctx) return ctx.attempt > 1 and m.reject "full" or error "timeout" end } } }]] } }
+      api = http.serve(app)
+      assert.equal(200, api:post("/v1/events", { begun "1", begun "2" }).code)
+      metrics.await(api, { ['sagas_unresolved{saga="trip"}'] = 2 })
+      assert.equal(1, api:post("/v1/sagas/trip/1/resolve", { note = "not booked" }).json.changed)
+      metrics.await(api, { ['sagas_unresolved{saga="trip"}'] = 1 })
+      assert.equal(404, api:post("/v1/sagas/trip/3/resolve", { note = "not booked" }).code)
+      assert.equal(1, api:post("/v1/sagas/resolve", { state = "unresolved", note = "not booked" }).json.changed)
+    end)
+
     it("reads no more of the database with ten times the events, nor does /v1/status #slow", function()
       app = application.new { handlers = { ["spec.lua"] = http.HANDLERS } }
       local function bytes_read(events)

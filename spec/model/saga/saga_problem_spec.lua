@@ -171,7 +171,7 @@ dialect.each(function(database)
     it("needs a note, and a saga or type that exists", function()
       start()
       for _, case in ipairs {
-        { 64, "%-%-note must say", "order", "A" }, { 64, "%-%-note must say", "order", "A", "--note= " },
+        { 64, "needs %-%-note", "order", "A" }, { 64, "needs %-%-note", "order", "A", "--note= " },
         { 64, "more than 1000", "order", "A", "--note=" .. ("x"):rep(1001) },
         { 64, "specify which", "order", "--note=x" }, { 1, "no saga 'Z'", "order", "Z", "--note=x" },
         { 1, "no saga type 'oder'", "oder", "--all", "--note=x" },

@@ -26,7 +26,8 @@ static enum status check(struct op_call *call, struct diag *diag)
     if (note != NULL ? note[strspn(note, " \t\r\n")] == '\0'
                      : !op_flag(call, "dry_run"))
         return diag_set(diag, STATUS_USAGE,
-                        "--note must say what was done about the problems");
+                        "sagas resolve needs --note, to say what was done "
+                        "about the problems");
     if (note != NULL && text_utf8_length(text_of(note)) > SAGA_PROBLEM_NOTE_MAX)
         return diag_set(diag, STATUS_USAGE,
                         "--note has more than %d characters",

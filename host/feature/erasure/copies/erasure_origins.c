@@ -220,7 +220,8 @@ static enum status add_calls(struct saga_search *s, size_t first,
     struct application *app = s->work->app;
     const struct erasure_ids *ids = &s->work->sagas;
 
-    if (ids->count == first || !erasure_work_has_calls(s->work, s->saga->name))
+    if (ids->count == first ||
+        !erasure_work_has_calls(app->script, s->saga->name))
         return STATUS_OK;
     return db_rows_each(app->db,
                         SQL(ERASURE_STEP_IDS, db_string(s->saga->name),

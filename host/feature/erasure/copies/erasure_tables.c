@@ -178,7 +178,7 @@ static enum status add(struct listing *l, struct erasure_table t,
                          diag);
     /* Only calls require a privilege on the rounds. */
     t.alien |= !t.readable && t.layout->table == TABLE_SAGA_ROUNDS &&
-               !erasure_work_has_calls(l->work, NULL);
+               !erasure_work_has_calls(l->work->app->script, NULL);
     tables->items = arena_grow(arena, tables->items, tables->count, sizeof(t));
     tables->items[tables->count++] = t;
     return status;
