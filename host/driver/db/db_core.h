@@ -38,7 +38,7 @@ struct db {
     enum status (*check)(void *arg, struct diag *diag);
     void *check_arg;
 
-    bool vouched; /* driver/db/db_vouch.c */
+    bool vouched, vouched_rows; /* driver/db/db_vouch.c */
     bool in_transaction;
     int depth;         /* open savepoints */
     int written_depth; /* the open savepoints under which something was written

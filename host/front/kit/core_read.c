@@ -5,7 +5,6 @@
 #include "driver/db/db.h"
 #include "driver/db/db_vouch.h"
 #include "driver/db/placeholder.h"
-#include "driver/db/sql_scan.h"
 #include "front/kit/core_module.h"
 #include "front/kit/fold.h"
 #include "front/kit/test_host.h"
@@ -164,7 +163,6 @@ static enum status run_query(struct test_host *host, struct text sql,
 {
     struct db *db = host->app.db;
     struct db_sql statement;
-    struct text first;
     struct db_rows *rows;
     size_t wanted;
     bool more = false;
@@ -178,10 +176,7 @@ static enum status run_query(struct test_host *host, struct text sql,
                         "the statement has %zu placeholders, %zu values were "
                         "given",
                         wanted, nparams);
-    /* Any other statement may alter the host's tables or their seed rows. */
-    if (!sql_scan_next(&sql, db_dialect(db), &first) || first.len != 6 ||
-        strncasecmp(first.data, "SELECT", 6) != 0)
-        db_vouch(db, false);
+    db_vouch_despite(db, sql);
     statement = db_sql_make(buffer_text(rewritten), DB_PERSON);
     status = db_query(db, DB_BIND_N(&statement, params, nparams), &rows, diag);
     if (status != STATUS_OK)

@@ -535,7 +535,7 @@ static enum status make_ready(struct db *db,
 enum status schema_prepare(struct db *db, const struct schema_options *options,
                            struct diag *diag)
 {
-    return db_vouch_holds(db)
+    return db_vouch_holds_rows(db)
                ? STATUS_OK
                : make_ready(db, options, options->create, NULL, diag);
 }
@@ -573,7 +573,7 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
     struct finding finding = {.columns = COLUMNS_EMPTY};
     enum status status;
 
-    if (db_vouch_holds(db))
+    if (db_vouch_holds_rows(db))
         return STATUS_OK;
     status = check_unlocked(db, options, &finding, diag);
     if (status == STATUS_OK && finding.tables == 0)
