@@ -70,7 +70,9 @@ end
 local function result_lines(saga)
   local lines = {}
   for _, step in ipairs(saga.steps) do
-    if step.result then lines[#lines + 1] = ("%s: %s"):format(step.step, step.result) end
+    if step.result then
+      lines[#lines + 1] = ("%s%s: %s"):format(step.step, step.round > 1 and ", round " .. step.round or "", step.result)
+    end
   end
   return lines
 end
@@ -102,6 +104,11 @@ local STEP_COLUMNS = {
   { "answered", reply_time("answered_at", false) }, { "compensated", reply_time("compensated_at", true) },
   { "reply due at", "deadline_at" }, { "reason", "failure_reason" },
 }
+
+---@type moontide.print.Item
+local MAY_HAVE_RUN = { "may have run", function(step)
+  if step.may_have_run ~= nil then return step.may_have_run and "yes" or "no" end
+end }
 
 ---@param outcome string
 ---@return moontide.print.Printer
@@ -148,7 +155,11 @@ return {
     out:rows(saga.steps, STEP_COLUMNS)
     -- The ids have their own table, because the table of steps is already wide.
     out.write "\n"
-    out:rows(saga.steps, { "step", ">round", "command id", "compensation id" })
+    local columns = { "step", ">round", "command id", "compensation id" }
+    for _, step in ipairs(saga.steps) do
+      if step.may_have_run ~= nil then columns[5] = MAY_HAVE_RUN end
+    end
+    out:rows(saga.steps, columns)
   end,
   retry = function(out, request) ordered(out.argument "fresh" and "built again and sent" or "resent")(out, request) end,
   cancel = function(out, request)

@@ -14,8 +14,8 @@ static const struct wording {
     {"unknown_pivot", "may have run although the saga failed",
      "ask its receiver, and undo a success manually"},
     {SAGA_PROBLEM_LATE_REMOVED, "has succeeded after it was removed",
-     "undo it manually, unless the step returns and you retry the reply's dead "
-     "letter"},
+     "undo it manually (or restore the step, and retry the reply's dead "
+     "letter)"},
     {NULL, "has a problem that this release does not know",
      "use the newer release"},
 };

@@ -78,6 +78,25 @@ dialect.each(function(database)
       assert.not_matches("unfinished", plan(0, SHIP))
     end)
 
+    it("holds only the sagas that await it during a rollback, and continues when it returns", function()
+      start(PAY .. SHIP)
+      rig:script(order(PAY .. HOLD .. SHIP))
+      rig:reload()
+      rig.host:call("jobs.pause", { listener = "order:hold" })
+      rig:append("B", "Placed")
+      rig:run()
+      assert.matches("1 saga awaits the step 'hold', which only later scripts declare", plan(3, PAY .. SHIP))
+      rig:reopen()
+      rig:append("C", "Placed")
+      pass "2h"
+      assert.equal(2, emitted "Shipped")
+      rig:script(order(PAY .. HOLD .. SHIP))
+      rig:reopen()
+      rig.host:call("jobs.resume", { listener = "order:hold" })
+      pass "1m"
+      assert.same({ 3, 0, 0 }, { emitted "Shipped", emitted "Refunded", rig.host:call("deadlines.list").total })
+    end)
+
     it("continues under the saga's new name", function()
       start(PAY .. SHIP, "order:ship")
       assert.matches("call 'sale:ship' takes over the jobs of 'order:ship'",
@@ -148,7 +167,8 @@ dialect.each(function(database)
     it("shows its result, and where the errors of an overdue one are", function()
       start(PAY .. SHIP:gsub("ctx:emit%b()", 'error "down"'))
       pass "2h"
-      assert.matches('result +pay: {"charge":"C%-1"}', rig.app:ok("sagas", "show", "order", "A"))
+      assert.matches('result +pay: {"charge":"C%-1"}.*may have run.*ship [^\n]* yes\n',
+        rig.app:ok("sagas", "show", "order", "A"))
       assert.matches("1 command has not succeeded .*`moontide jobs %-%-listener order:ship` has the call's errors",
         table.concat(rig.host:call("status").problems))
       assert.matches("down", rig.app:ok("jobs", "--listener", "order:ship"))

@@ -4,8 +4,6 @@
 #include "app/rollout.h"
 #include "model/saga/saga_delete.h"
 
-#define TRY_FOR_US (10 * CLOCK_SECOND)
-
 /* clang-format off */
 #define ONE  OP_SAGAS_ONE, OP_PARAM_DRY_RUN
 #define MANY OP_SAGAS_FILTERS, OP_PARAMS_ACTION("all sagas, or all of the type")
@@ -133,14 +131,6 @@ static const struct result_type deleted_type = RESULT(NULL, struct deleted,
 
 /* --- transactions --------------------------------------------------------- */
 
-/* A running host can deadlock with these transactions. They are not repeated
- * after a lost connection, because they may have committed. */
-static bool repeats(enum status status, const struct diag *diag, int64_t since)
-{
-    return status == STATUS_CONFLICT && !db_is_lock_timeout(diag) &&
-           clock_monotonic() < since + TRY_FOR_US;
-}
-
 static enum status store_order(struct op_call *call, enum saga_step_order order,
                                const struct saga_step_subject *subject,
                                struct arena *arena,
@@ -168,7 +158,7 @@ static enum status store_order(struct op_call *call, enum saga_step_order order,
     do
         status = saga_step_operate(&call->env, subject, &request, arena,
                                    receipt, diag);
-    while (repeats(status, diag, since));
+    while (saga_sweep_repeats(status, diag, since));
     return status;
 }
 
@@ -184,7 +174,7 @@ static enum status delete_saga(struct op_call *call,
     do
         status = saga_delete(&call->env, call->env.names, subject,
                              op_flag(call, "force"), arena, deletion, diag);
-    while (repeats(status, diag, since));
+    while (saga_sweep_repeats(status, diag, since));
     return status;
 }
 

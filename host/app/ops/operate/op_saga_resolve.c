@@ -58,6 +58,22 @@ struct resolved {
     int64_t count; /* of problems */
 };
 
+static enum status store(struct op_call *call,
+                         const struct saga_step_subject *subject,
+                         int64_t *count, struct diag *diag)
+{
+    struct db *db = call->env.db;
+    int64_t now;
+    enum status status = db_begin(db, diag);
+
+    if (status == STATUS_OK)
+        status = application_clock(call->context.app, &now, diag);
+    if (status == STATUS_OK)
+        status = saga_problems_resolve(db, subject->saga_type, subject->saga_id,
+                                       now, op_text(call, "note"), count, diag);
+    return db_end(db, status, diag);
+}
+
 /* Reads the saga again, because a page of a sweep can be seconds old. FAILED if
  * it does not exist. */
 static enum status resolve(struct op_call *call,
@@ -72,7 +88,7 @@ static enum status resolve(struct op_call *call,
         .uncounted = true};
     struct saga_list list;
     struct saga_problems problems = {.count = 0};
-    int64_t now;
+    const int64_t since = clock_monotonic();
     enum status status = saga_list_read(db, &filter, 1, arena, &list, diag);
 
     if (status == STATUS_OK && list.count == 0)
@@ -87,13 +103,10 @@ static enum status resolve(struct op_call *call,
         *count += problems.items[i].resolved_at == 0;
     if (status != STATUS_OK || *count == 0 || op_flag(call, "dry_run"))
         return status;
-    status = db_begin(db, diag);
-    if (status == STATUS_OK)
-        status = application_clock(call->context.app, &now, diag);
-    if (status == STATUS_OK)
-        status = saga_problems_resolve(db, subject->saga_type, subject->saga_id,
-                                       now, op_text(call, "note"), count, diag);
-    return db_end(db, status, diag);
+    do
+        status = store(call, subject, count, diag);
+    while (saga_sweep_repeats(status, diag, since));
+    return status;
 }
 
 static void resolved_members(struct result *r, const void *value)

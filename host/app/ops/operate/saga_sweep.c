@@ -3,6 +3,7 @@
 #include "engine/operate/operation.h"
 #include "engine/rows/registry.h"
 
+#define TRY_FOR_US      (10 * CLOCK_SECOND)
 #define PAGE_ROWS       1000
 #define REFUSALS_LISTED 1000
 
@@ -46,6 +47,14 @@ static void sweep_members(struct result *r, const void *value)
 
 const struct result_type saga_sweep_result = RESULT(
     "SagasChanged", struct sweep, sweep_members);
+
+/* It is not repeated after a lost connection, because it may have committed. */
+bool saga_sweep_repeats(enum status status, const struct diag *diag,
+                        int64_t since)
+{
+    return status == STATUS_CONFLICT && !db_is_lock_timeout(diag) &&
+           clock_monotonic() < since + TRY_FOR_US;
+}
 
 /* A page can be seconds old. The filter may scan the table, so it runs again
  * only for a saga that has changed since. */

@@ -19,6 +19,11 @@ struct saga_sweep_action {
                        struct arena *arena, bool *changed, struct diag *diag);
 };
 
+/** Whether to repeat the transaction of one saga, which can deadlock with a
+ * running host. `since` is the clock_monotonic of its first attempt. */
+bool saga_sweep_repeats(enum status status, const struct diag *diag,
+                        int64_t since);
+
 /** FAILED if the call names a type that is neither declared nor stored. */
 enum status saga_sweep_check_type(struct op_call *call,
                                   struct diag *diag) MUST_CHECK;
