@@ -19,11 +19,14 @@
 #include "store/topic/events/append.h"
 #include "store/topic/message.h"
 
-struct append_event; /* store/topic/events/append.h */
-struct effects;      /* model/effect/effects.h */
-struct saga_steps;   /* model/saga/saga_steps.h */
-struct handler_sql;  /* model/sql/handler_sql.h */
-struct unit;         /* engine/core/applier.h */
+struct aggregate_command; /* model/aggregate/aggregate.h */
+struct aggregate_outcome; /* model/aggregate/aggregate.h */
+struct append_event;      /* store/topic/events/append.h */
+struct db;                /* driver/db/db.h */
+struct effects;           /* model/effect/effects.h */
+struct saga_steps;        /* model/saga/saga_steps.h */
+struct handler_sql;       /* model/sql/handler_sql.h */
+struct unit;              /* engine/core/applier.h */
 
 /** The context of one handler call. Valid only during the call. */
 struct handler_call {
@@ -169,6 +172,24 @@ enum handler_outcome {
     HANDLER_UNTOUCHED, /* no handler matches the upcast message */
 };
 
+/** A line for the trace about the running call of `effects`. */
+struct handler_remark {
+    struct effects *effects;
+    const char *text;
+    struct text payload; /* JSON that follows the text; may be TEXT_NONE */
+    bool echoed;         /* the log or a publisher also receives it */
+};
+
+/** The result of a command, for the trace. It is not committed yet. */
+struct handler_decided {
+    struct db *db;
+    struct effects *effects; /* of the handler that sent it, or NULL */
+    const struct aggregate_command *command;
+    const struct aggregate_outcome *outcome;
+    const struct handler_decision *decision;
+    const char *error; /* NULL unless it failed or was refused */
+};
+
 typedef void (*handler_key_fn)(void *arg, struct text key);
 
 /**
@@ -276,6 +297,9 @@ struct handler_ops {
                          struct failure *failure);
     /** Clears every slot and lets the script collect garbage. */
     void (*batch_end)(void *code);
+    /** These two are NULL unless a trace is recorded. */
+    void (*remark)(void *code, const struct handler_remark *remark);
+    void (*decided)(void *code, const struct handler_decided *decided);
 };
 
 /** User code as the models hold it. */

@@ -150,11 +150,14 @@ static enum status deliver_returned(const struct delivery *d,
 {
     char version[24];
     struct message cause = {.type = TEXT_LITERAL("command")};
+    const struct message traced = {.id = outcome->command_id,
+                                   .type = cause.type};
     const struct unit unit = {.message = &cause};
 
     snprintf(version, sizeof(version), "%" PRId64, outcome->version);
     cause.id = uuid_v5(&outcome->command_id, text_of(version));
     call_begin(d, &unit);
+    effects_set_message(d->effects, &traced);
     return call_end(d, command_emit(d->effects, d->sql, &outcome->command_id,
                                     outcome, d->failure, diag));
 }

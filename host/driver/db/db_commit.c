@@ -115,6 +115,7 @@ enum status db_commit_begin(struct db *db, struct diag *diag)
         return status;
     }
     set_out(db, false);
+    db_on_commit_hold(db);
     db_core_ended(db);
     return STATUS_OK;
 }
@@ -150,6 +151,7 @@ static void wait_for_answer(struct db *db)
     meter_switch(db->meter, current);
     db->driver->deadline(db->session, db->deadline);
     pending_commit->answered = true;
+    db_on_commit_settle(db, pending_commit->status == STATUS_OK);
     if (pending_commit->status == STATUS_OK)
         return;
     if (failed < pending_commit->ntags)
@@ -175,6 +177,8 @@ enum status db_core_clear(struct db *db, struct diag *diag)
 {
     if (db->pending_commit.active && !db->pending_commit.answered && !db->lost)
         wait_for_answer(db);
+    if (db->lost)
+        db_on_commit_settle(db, false);
     if (!db->in_transaction)
         note_end(&db->pending_commit);
     db_patience_apply(db);
@@ -188,6 +192,7 @@ void db_core_lose(struct db *db)
     if (!pending_commit->active || pending_commit->answered)
         return;
     pending_commit->answered = true;
+    db_on_commit_settle(db, false);
     pending_commit->status = diag_set(&pending_commit->diag, STATUS_LOST,
                                       "the connection to the database is lost");
 }

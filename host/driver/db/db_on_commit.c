@@ -3,6 +3,8 @@
 #include "base/memory.h"
 #include "driver/db/db_core.h"
 
+#define HELD (-1) /* the depth of a call whose commit is pending */
+
 struct db_commit_call {
     db_on_commit_fn call;
     void *arg;
@@ -23,6 +25,28 @@ void db_on_commit_run(const struct db *db)
 {
     for (size_t i = 0; i < db->ncalls; i++)
         db->calls[i].call(db->calls[i].arg, buffer_text(&db->calls[i].data));
+}
+
+void db_on_commit_hold(struct db *db)
+{
+    for (size_t i = 0; i < db->ncalls; i++)
+        db->calls[i].depth = HELD;
+}
+
+void db_on_commit_settle(struct db *db, bool committed)
+{
+    size_t held = 0;
+
+    for (; held < db->ncalls && db->calls[held].depth == HELD; held++) {
+        struct db_commit_call *call = &db->calls[held];
+
+        if (committed)
+            call->call(call->arg, buffer_text(&call->data));
+        buffer_free(&call->data);
+    }
+    db->ncalls -= held;
+    for (size_t i = 0; i < db->ncalls; i++)
+        db->calls[i] = db->calls[held + i];
 }
 
 void db_on_commit_cancel(struct db *db, int depth)

@@ -14,7 +14,7 @@ struct db;
 typedef void (*db_on_commit_fn)(void *arg, struct text data);
 
 /** Copies `data`; `arg` must outlive the transaction. Only a successful
- * db_commit makes the call, so a commit in doubt makes none. */
+ * answer to the commit makes the call, so a commit in doubt makes none. */
 void db_on_commit(struct db *db, db_on_commit_fn call, void *arg,
                   struct text data);
 
@@ -22,6 +22,10 @@ void db_on_commit(struct db *db, db_on_commit_fn call, void *arg,
 
 /** Makes the calls, in the order of their registration. */
 void db_on_commit_run(const struct db *db);
+/** Passes the calls to the commit whose answer is pending. */
+void db_on_commit_hold(struct db *db);
+/** Makes or cancels the calls of that commit. */
+void db_on_commit_settle(struct db *db, bool committed);
 /** Cancels the calls that were registered under `depth` or more savepoints. */
 void db_on_commit_cancel(struct db *db, int depth);
 /** Passes the calls of a released savepoint to the enclosing one. */

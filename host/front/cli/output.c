@@ -2,48 +2,12 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/printable.h"
 
 #include <inttypes.h>
 
 #define GAP         "  " /* between columns */
 #define VALUE_CHARS 200
-
-/* Length in bytes of the valid UTF-8 character at `data`. */
-static size_t character_length(const char *data)
-{
-    unsigned char c = (unsigned char)data[0];
-
-    if (c < 0x80)
-        return 1;
-    if (c < 0xe0)
-        return 2;
-    return c < 0xf0 ? 3 : 4;
-}
-
-/* Length of the valid character at the start of `t`, 0 when there is none. */
-static size_t valid_character(struct text t)
-{
-    size_t len;
-
-    if ((unsigned char)t.data[0] < 0x80)
-        return 1;
-    if ((unsigned char)t.data[0] < 0xc2)
-        return 0;
-    len = character_length(t.data);
-    if (len > t.len || !text_utf8_valid((struct text){t.data, len}))
-        return 0;
-    return len;
-}
-
-static uint32_t code_point(const char *data, size_t len)
-{
-    static const unsigned char mask[] = {0, 0x7f, 0x1f, 0x0f, 0x07};
-    uint32_t code = (unsigned char)data[0] & mask[len];
-
-    for (size_t i = 1; i < len; i++)
-        code = code << 6 | ((unsigned char)data[i] & 0x3f);
-    return code;
-}
 
 /* Combining marks and joiners take no columns. East Asian wide characters and
  * emoji take two. */
@@ -77,53 +41,24 @@ size_t output_width(struct text text)
     size_t width = 0;
 
     for (size_t i = 0; i < text.len;) {
-        size_t len = valid_character(
-            (struct text){text.data + i, text.len - i});
+        uint32_t code = 0;
+        size_t len = printable_decode(
+            (struct text){text.data + i, text.len - i}, &code);
 
         if (len == 0) {
             width++;
             i++;
             continue;
         }
-        width += character_width(code_point(text.data + i, len));
+        width += character_width(code);
         i += len;
     }
     return width;
 }
 
-/* Whether the character can control a terminal: C0, DEL, C1 and the
- * bidirectional control characters. */
-static bool drives_terminal(uint32_t code)
-{
-    return code < 0x20 || (code >= 0x7f && code < 0xa0) ||
-           (code >= 0x200e && code <= 0x200f) ||
-           (code >= 0x202a && code <= 0x202e) ||
-           (code >= 0x2066 && code <= 0x2069);
-}
-
 void output_safe(struct buffer *out, struct text text)
 {
-    for (size_t i = 0; i < text.len;) {
-        size_t len = valid_character(
-            (struct text){text.data + i, text.len - i});
-        uint32_t code;
-
-        if (len == 0) {
-            buffer_printf(out, "\\x%02x", (unsigned char)text.data[i]);
-            i++;
-            continue;
-        }
-        code = code_point(text.data + i, len);
-        if (code == '\n')
-            buffer_append_string(out, "\\n");
-        else if (code == '\t')
-            buffer_append_string(out, "\\t");
-        else if (drives_terminal(code))
-            buffer_printf(out, "\\u%04" PRIx32, code);
-        else
-            buffer_append(out, text.data + i, len);
-        i += len;
-    }
+    printable_append(out, text);
 }
 
 void output_table_begin(struct output_table *table, const char *const *headings,

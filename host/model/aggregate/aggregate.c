@@ -471,6 +471,29 @@ struct arena aggregates_detach(struct aggregates *aggregates)
     return arena;
 }
 
+/* A conflict or a void result is not reported, because the command runs again.
+ */
+static enum status report(const struct dispatch *d, enum status status,
+                          const struct diag *diag)
+{
+    const struct aggregates_options *options = &d->aggregates->options;
+    struct handler_decided decided = {.db = d->db,
+                                      .effects = options->effects,
+                                      .command = d->command,
+                                      .outcome = d->outcome,
+                                      .decision = &d->decision};
+
+    if (options->handler.ops->decided == NULL || d->needs_stored ||
+        status == STATUS_CONFLICT)
+        return status;
+    if (status != STATUS_OK)
+        decided.error = status == STATUS_FAILED && d->failure->reason[0] != '\0'
+                            ? d->failure->reason
+                            : diag->message;
+    options->handler.ops->decided(options->handler.code, &decided);
+    return status;
+}
+
 enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
                              const struct aggregate_command *command,
                              struct aggregate_outcome *outcome,
@@ -508,5 +531,7 @@ enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
     status = check_command(d, diag);
     if (status == STATUS_OK && command->has_command_id && !command->fresh_id)
         status = aggregate_result_find(d, &done, diag);
-    return status != STATUS_OK || done ? status : run_traced(d, diag);
+    if (status == STATUS_OK && !done)
+        status = run_traced(d, diag);
+    return report(d, status, diag);
 }

@@ -36,9 +36,10 @@ struct aggregates_options {
     const struct clock *clock;
     const struct log *log;
     struct telemetry telemetry;
-    int64_t payload_limit; /* bytes, limits.payload */
-    bool strict;           /* see command_digest.h */
-    bool erasable;         /* some event type has personal members */
+    int64_t payload_limit;   /* bytes, limits.payload */
+    bool strict;             /* see command_digest.h */
+    bool erasable;           /* some event type has personal members */
+    struct effects *effects; /* NULL unless handlers send the commands */
 };
 
 enum status aggregates_open(const struct aggregates_options *options,

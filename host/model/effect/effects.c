@@ -44,6 +44,7 @@ struct effects {
     struct buffer notes;
     size_t call_notes;
     const struct message *cause; /* of the call, until the chain watch saw it */
+    const struct message *message; /* see effects_message */
 };
 
 struct effects *effects_new(const struct effects_options *options)
@@ -52,6 +53,7 @@ struct effects *effects_new(const struct effects_options *options)
 
     effects->options = *options;
     effects->options.typed.arena = &effects->arena;
+    effects->options.aggregates.effects = effects;
     effects->ahead = read_ahead_new(options->db, options->unconfined);
     return effects;
 }
@@ -130,7 +132,7 @@ void effects_call_begin(struct effects *effects, size_t index,
     effects->call_typed = effects->ntyped;
     effects->call_tally = effects->tally.entries.len;
     effects->call_notes = effects->notes.len;
-    effects->cause = unit != NULL ? unit->message : NULL;
+    effects->cause = effects->message = unit != NULL ? unit->message : NULL;
     effect_ids_begin(&effects->ids,
                      &(struct effect_cause){declaration, unit,
                                             effects->scope.delivery_id,
@@ -162,6 +164,21 @@ void effects_set_source(struct effects *effects, const char *name)
 const char *effects_source(const struct effects *effects)
 {
     return effects->source;
+}
+
+const struct declaration *effects_declaration(const struct effects *effects)
+{
+    return effects->ids.cause.declaration;
+}
+
+const struct message *effects_message(const struct effects *effects)
+{
+    return effects->message;
+}
+
+void effects_set_message(struct effects *effects, const struct message *message)
+{
+    effects->message = message;
 }
 
 struct buffer *effects_notes(struct effects *effects)
@@ -275,6 +292,8 @@ enum status effects_emit(struct effects *effects,
     empty_lists_fix_events(effects->options.typed.types, kept, 1, arena);
     watch_chain(effects);
     tally(effects, "topic", TEXT_LITERAL(TOPIC_EVENT_CAPTURE));
+    effect_note_remark(effects, kept->payload, false, "emitted " TEXT_FORMAT,
+                       TEXT_ARGS(kept->type));
     return STATUS_OK;
 }
 
@@ -429,6 +448,10 @@ enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
 
     watch_chain(effects);
     tally(effects, "event", event->message.type);
+    if (&event->message != effects->message)
+        effect_note_remark(effects, event->message.payload, false,
+                           "emitted " TEXT_FORMAT,
+                           TEXT_ARGS(event->message.type));
     if (typed_is_stored(env->types, event->type)) {
         add_typed(effects, event);
         if (synchronous && event->own_id)
@@ -509,6 +532,9 @@ enum status effects_publish(struct effects *effects,
     kept->correlation_id = keep_uuid(arena, message->correlation_id);
     kept->causation_id = keep_uuid(arena, message->causation_id);
     tally(effects, "publisher", message->route);
+    effect_note_remark(effects, kept->payload, true,
+                       "published " TEXT_FORMAT " to " TEXT_FORMAT,
+                       TEXT_ARGS(kept->type), TEXT_ARGS(kept->route));
     return STATUS_OK;
 }
 

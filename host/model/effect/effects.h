@@ -180,6 +180,12 @@ void effects_call_begin(struct effects *effects, size_t index,
  * The name is borrowed. */
 void effects_set_source(struct effects *effects, const char *name);
 const char *effects_source(const struct effects *effects);
+/** The arguments of effects_call_begin, during the call. Each may be NULL. */
+const struct declaration *effects_declaration(const struct effects *effects);
+const struct message *effects_message(const struct effects *effects);
+/** Lets the trace show the running call under another message. */
+void effects_set_message(struct effects *effects,
+                         const struct message *message);
 /** The buffer of model/effect/effect_note.h. */
 struct buffer *effects_notes(struct effects *effects);
 /** Adds the effects that were not undone to the metrics. Call it after the

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "engine/rows/deadline.h"
+#include "model/effect/effect_note.h"
 #include "model/handler_unit.h"
 #include "model/manifest_kind.h"
 #include "model/saga/saga_association_store.h"
@@ -229,6 +230,13 @@ static enum status work_event(void *arg, struct saga_batch *batch, size_t slot,
         }
         switch (admit(d, parts[i].type, &batch->slots[slot])) {
         case PASS:
+            effect_note_remark(batch->effects, TEXT_NONE, false,
+                               "saga %s " TEXT_FORMAT ": ignored, because %s",
+                               d->name, TEXT_ARGS(unit->key),
+                               batch->slots[slot].completed
+                                   ? "it has completed"
+                                   : "no such saga is active, and this type "
+                                     "does not start one");
             break;
         case UNKNOWN:
             status = refuse(d, parts[i].type, &batch->slots[slot], failure);

@@ -55,6 +55,7 @@ static void print_failure(struct dev *dev, struct diag *diag, bool continues)
 {
     db_url_mask_message(diag);
     dev_screen_say(&dev->screen, DEV_ERROR, "error: %s", diag->message);
+    dev_screen_flush_advice(&dev->screen);
     dev_screen_say(&dev->screen, DEV_PLAIN, "%s",
                    continues ? "keeping the previous scripts"
                              : "waiting for the next save");

@@ -62,8 +62,7 @@ void dev_advice_print(struct dev_change *change, const struct plan *plan)
         advise(change, plan, &plan->findings[i], &line);
         if (line.len > 0 &&
             dev_screen_is_new(change->screen, buffer_text(&line)))
-            dev_screen_say(change->screen, DEV_FAINT, "production would %s",
-                           line.data);
+            dev_screen_advise(change->screen, "production would %s", line.data);
     }
     buffer_free(&line);
 }

@@ -57,9 +57,10 @@ static enum status become_ready(struct run *run, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     host_retry_stalled(run->host);
-    run->options->trace->replays = false;
+    run->options->trace->handlers.replays = false;
     run->ready = true;
     flush(run);
+    dev_screen_flush_advice(run->change.screen);
     dev_screen_say(run->change.screen, DEV_PLAIN, "ready in %.2f s",
                    (double)(clock_monotonic() - run->began) / CLOCK_SECOND);
     return STATUS_OK;
@@ -73,8 +74,10 @@ static enum status between(void *arg, struct host *host, struct diag *diag)
 
     if (run->idle && !run->ready)
         status = become_ready(run, diag);
-    if (clock_monotonic() - run->flushed_at > BUSY_US)
+    if (clock_monotonic() - run->flushed_at > BUSY_US) {
         flush(run);
+        dev_screen_flush_advice(run->change.screen);
+    }
     if (status == STATUS_OK && clock_monotonic() - run->began > BUSY_US)
         status = dev_http_start(options->http, host->app, diag);
     if (*options->stop || options->poll(options->arg, run->ready)) {
@@ -101,7 +104,7 @@ static enum status start(struct run *run, struct application *app,
     enum status status = application_reach(
         app, APPLICATION_DATABASE | APPLICATION_TABLES, diag);
 
-    trace->replays = true;
+    trace->handlers.replays = true;
     if (status == STATUS_OK)
         status = dev_change_open(change, app, trace->screen, diag);
     if (status == STATUS_OK && app->settings->isolated)
@@ -117,7 +120,7 @@ static enum status start(struct run *run, struct application *app,
         status = dev_derived_check_views(change, diag);
     if (status == STATUS_OK)
         status = dev_prepare_retry(change, diag);
-    trace->replays = !change->first;
+    trace->handlers.replays = !change->first;
     return status;
 }
 
@@ -143,6 +146,8 @@ enum status dev_host_run(struct application *app,
     if (run.host != NULL)
         (void)host_close(run.host, &ignored);
     dev_screen_flush(options->trace->screen);
+    if (status == STATUS_OK || status == STATUS_STOPPED)
+        dev_screen_flush_advice(options->trace->screen);
     dev_change_close(&run.change);
     application_disconnect(app);
     app->source_stand_ins = (struct source_declarations){.count = 0};

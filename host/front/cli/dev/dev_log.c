@@ -70,7 +70,7 @@ static void show(const struct dev_trace *trace, const struct entry *entry)
     struct uuid named;
     const struct uuid *id = uuid_parse(buffer_text(&entry->id), &named)
                                 ? &named
-                                : dev_trace_current(trace);
+                                : trace_current(&trace->handlers);
     /* Routine lines about omitted messages and about consumers are noise. */
     const bool stands_alone = tone == DEV_FAINT
                                   ? id == NULL && entry->consumer.len == 0
@@ -85,7 +85,10 @@ static void show(const struct dev_trace *trace, const struct entry *entry)
     buffer_printf(&line, "%s%s", entry->message.data,
                   buffer_text(&entry->fields).data);
     if ((id == NULL ||
-         !dev_screen_note(trace->screen, id, line.data, tone, line.data)) &&
+         !trace_book_put(&trace->screen->book, id,
+                         (struct trace_line){.tone = (enum trace_tone)tone,
+                                             .text = line.data,
+                                             .key = line.data})) &&
         stands_alone) {
         if (entry->position > 0)
             buffer_printf(&line, " (#%lld)", (long long)entry->position);

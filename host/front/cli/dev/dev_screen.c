@@ -4,28 +4,16 @@
 #include "front/cli/output.h"
 
 #include <ctype.h>
-#include <inttypes.h>
 #include <stdlib.h>
 
-#define VALUE_BYTES  100
 #define SOURCE_LIMIT ((size_t)16 << 20)
-
-struct dev_line {
-    const char *key, *text;
-    enum dev_tone tone;
-};
-
-struct dev_block {
-    struct uuid id;
-    const char *title; /* NULL: its line belongs to no message */
-    struct dev_line *lines;
-    size_t count;
-};
 
 void dev_screen_open(struct dev_screen *screen, const struct cli *cli,
                      const char *folder)
 {
     *screen = (struct dev_screen){.cli = cli, .folder = folder};
+    trace_book_open(&screen->book, cli->quiet ? 0 : DEV_SCREEN_BLOCKS,
+                    SIZE_MAX);
     pthread_mutex_init(&screen->lock, NULL);
 }
 
@@ -34,7 +22,8 @@ void dev_screen_close(struct dev_screen *screen)
     dev_screen_flush(screen);
     map_free(&screen->seen);
     arena_free(&screen->seen_arena);
-    arena_free(&screen->arena);
+    buffer_free(&screen->advice);
+    trace_book_close(&screen->book);
     pthread_mutex_destroy(&screen->lock);
 }
 
@@ -120,156 +109,66 @@ void dev_screen_say(struct dev_screen *screen, enum dev_tone tone,
     buffer_free(&text);
 }
 
-static struct dev_block *find(const struct dev_screen *screen,
-                              const struct uuid *id)
-{
-    for (size_t i = 0; i < screen->count; i++)
-        if (screen->blocks[i].title != NULL &&
-            uuid_equal(&screen->blocks[i].id, id))
-            return &screen->blocks[i];
-    return NULL;
-}
-
-static struct dev_block *add_block(struct dev_screen *screen)
-{
-    screen->blocks = arena_grow(&screen->arena, screen->blocks, screen->count,
-                                sizeof(*screen->blocks));
-    screen->blocks[screen->count] = (struct dev_block){.count = 0};
-    return &screen->blocks[screen->count++];
-}
-
-static void put_line(struct arena *arena, struct dev_block *block,
-                     struct dev_line line)
-{
-    size_t at = 0;
-
-    while (at < block->count && strcmp(block->lines[at].key, line.key) != 0)
-        at++;
-    if (at == block->count)
-        block->lines = arena_grow(arena, block->lines, block->count++,
-                                  sizeof(line));
-    block->lines[at] = (struct dev_line){
-        arena_string(arena, text_of(line.key)),
-        arena_string(arena, text_of(line.text)), line.tone};
-}
-
-bool dev_screen_begin(struct dev_screen *screen, const struct uuid *id,
-                      const char *format, ...)
-{
-    struct buffer title = BUFFER_EMPTY, safe = BUFFER_EMPTY;
-    struct dev_block *block;
-    va_list args;
-
-    pthread_mutex_lock(&screen->lock);
-    block = find(screen, id);
-    if (block == NULL && !screen->cli->quiet &&
-        screen->nmessages < DEV_SCREEN_BLOCKS) {
-        va_start(args, format);
-        buffer_vprintf(&title, format, args);
-        va_end(args);
-        block = add_block(screen);
-        block->id = *id;
-        output_safe(&safe, buffer_text(&title)); /* a title is one line */
-        block->title = arena_string(&screen->arena, buffer_text(&safe));
-        screen->nmessages++;
-    }
-    pthread_mutex_unlock(&screen->lock);
-    buffer_free(&safe);
-    buffer_free(&title);
-    return block != NULL;
-}
-
-void dev_screen_value(const struct dev_screen *screen, struct text value,
-                      struct buffer *out)
-{
-    struct buffer masked = BUFFER_EMPTY;
-    const struct text text = secrets_mask(screen->secrets, value, &masked);
-    size_t len = text.len < VALUE_BYTES ? text.len : VALUE_BYTES;
-
-    while (len > 0 && len < text.len && (text.data[len] & 0xC0) == 0x80)
-        len--;
-    output_safe(out, (struct text){text.data, len});
-    buffer_append_string(out, len < text.len ? "..." : "");
-    buffer_free(&masked);
-}
-
-bool dev_screen_begin_event(struct dev_screen *screen, const char *topic,
-                            const struct message *message)
-{
-    struct buffer title = BUFFER_EMPTY;
-    bool shown;
-
-    if (message->position > 0 && topic != NULL &&
-        strcmp(topic, TOPIC_EVENT_STORE) != 0)
-        buffer_printf(&title, "%s ", topic);
-    if (message->position > 0)
-        buffer_printf(&title, "#%" PRId64 " ", message->position);
-    buffer_append_text(&title, message->type);
-    if (message->key.len > 0)
-        buffer_printf(&title, " " TEXT_FORMAT, TEXT_ARGS(message->key));
-    if (message->payload.len > strlen("{}")) {
-        buffer_append_char(&title, ' ');
-        dev_screen_value(screen, message->payload, &title);
-    }
-    shown = dev_screen_begin(screen, &message->id, "%s", title.data);
-    buffer_free(&title);
-    return shown;
-}
-
-void dev_screen_omit(struct dev_screen *screen, int64_t events)
-{
-    pthread_mutex_lock(&screen->lock);
-    screen->omitted += events;
-    pthread_mutex_unlock(&screen->lock);
-}
-
-bool dev_screen_note(struct dev_screen *screen, const struct uuid *id,
-                     const char *key, enum dev_tone tone, const char *text)
-{
-    struct dev_block *block;
-
-    pthread_mutex_lock(&screen->lock);
-    block = find(screen, id);
-    if (block != NULL)
-        put_line(&screen->arena, block, (struct dev_line){key, text, tone});
-    pthread_mutex_unlock(&screen->lock);
-    return block != NULL;
-}
-
 void dev_screen_add(struct dev_screen *screen, enum dev_tone tone,
                     const char *text)
 {
-    pthread_mutex_lock(&screen->lock);
-    put_line(&screen->arena, add_block(screen),
-             (struct dev_line){"", text, tone});
-    pthread_mutex_unlock(&screen->lock);
+    trace_book_add(&screen->book, (enum trace_tone)tone, text);
 }
 
-void dev_screen_flush(struct dev_screen *screen)
+static void print_more(const struct dev_screen *screen, const char *indent,
+                       int64_t count, const char *rest)
 {
-    struct buffer rest = BUFFER_EMPTY;
+    struct buffer text = BUFFER_EMPTY;
 
-    pthread_mutex_lock(&screen->lock);
-    for (size_t i = 0; i < screen->count; i++) {
-        const struct dev_block *block = &screen->blocks[i];
+    buffer_append_string(&text, "... and ");
+    output_grouped(&text, count);
+    buffer_append_string(&text, rest);
+    if (count > 0)
+        print(screen, DEV_FAINT, indent, text.data);
+    buffer_free(&text);
+}
+
+static void print_book(void *screen, const struct trace_book *book)
+{
+    for (size_t i = 0; i < book->count; i++) {
+        const struct trace_block *block = &book->blocks[i];
 
         if (block->title != NULL)
             print(screen, DEV_TITLE, "", block->title);
         for (size_t k = 0; k < block->count; k++)
-            print(screen, block->lines[k].tone, "  ", block->lines[k].text);
+            if (block->lines[k].tone != TRACE_UNCOMMITTED)
+                print(screen, (enum dev_tone)block->lines[k].tone, "  ",
+                      block->lines[k].text);
+        print_more(screen, "  ", (int64_t)block->omitted, " more lines");
     }
-    if (screen->omitted > 0 && !screen->cli->quiet) {
-        output_grouped(&rest, screen->omitted);
-        buffer_append_string(&rest,
-                             " more; `moontide events` shows all events");
-        print(screen, DEV_FAINT, "... and ", rest.data);
-    }
-    arena_reset(&screen->arena);
-    screen->blocks = NULL;
-    screen->count = screen->nmessages = 0;
+}
+
+void dev_screen_flush(struct dev_screen *screen)
+{
+    trace_book_read(&screen->book, print_book, screen, true);
+    if (!screen->cli->quiet)
+        print_more(screen, "", screen->omitted,
+                   " more; `moontide events` shows all events");
     screen->omitted = 0;
-    pthread_mutex_unlock(&screen->lock);
-    buffer_free(&rest);
+}
+
+void dev_screen_advise(struct dev_screen *screen, const char *format, ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    buffer_vprintf(&screen->advice, format, args);
+    va_end(args);
+    buffer_append_char(&screen->advice, '\0');
+}
+
+void dev_screen_flush_advice(struct dev_screen *screen)
+{
+    const struct text all = buffer_text(&screen->advice);
+
+    for (size_t at = 0; at < all.len; at += strlen(all.data + at) + 1)
+        print(screen, DEV_FAINT, "  ", all.data + at);
+    buffer_clear(&screen->advice);
 }
 
 bool dev_screen_is_new(struct dev_screen *screen, struct text key)

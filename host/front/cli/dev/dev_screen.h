@@ -7,12 +7,16 @@
 
 #include "base/map.h"
 #include "front/cli/cli.h"
-#include "store/topic/message.h"
-
-#include <pthread.h>
+#include "front/kit/trace_book.h"
 
 /** DEV_WARNING and DEV_ERROR quote the source line that the text names. */
-enum dev_tone { DEV_PLAIN, DEV_TITLE, DEV_FAINT, DEV_WARNING, DEV_ERROR };
+enum dev_tone {
+    DEV_PLAIN = TRACE_PLAIN,
+    DEV_TITLE = TRACE_TITLE,
+    DEV_FAINT = TRACE_FAINT,
+    DEV_WARNING = TRACE_WARNING,
+    DEV_ERROR = TRACE_ERROR,
+};
 
 /** Further messages between two flushes are only counted. */
 #define DEV_SCREEN_BLOCKS 20
@@ -23,12 +27,12 @@ struct dev_screen {
     /* Masked in values. Change it only while no host runs. */
     char *const *secrets;
     const char *const *warnings; /* already printed; changes like `secrets` */
+    struct trace_book book;      /* the lines that the next flush prints */
+    /* Only the host's thread uses these two. */
+    int64_t omitted; /* events */
+    struct buffer advice;
     /* private */
     pthread_mutex_t lock;
-    struct arena arena;
-    struct dev_block *blocks;
-    size_t count, nmessages;
-    int64_t omitted;
     struct arena seen_arena;
     struct map seen;
 };
@@ -41,29 +45,19 @@ void dev_screen_close(struct dev_screen *screen);
 void dev_screen_say(struct dev_screen *screen, enum dev_tone tone,
                     const char *format, ...) PRINTF_LIKE(3, 4);
 
-/** Starts the block of a message, unless it has one. False if it is omitted. */
-bool dev_screen_begin(struct dev_screen *screen, const struct uuid *id,
-                      const char *format, ...) PRINTF_LIKE(3, 4);
-bool dev_screen_begin_event(struct dev_screen *screen, const char *topic,
-                            const struct message *message);
-void dev_screen_omit(struct dev_screen *screen, int64_t events);
-
-/** Adds a line to a message's block, or returns false if there is none. The
- * line replaces one with the same key, because a batch can be repeated. */
-bool dev_screen_note(struct dev_screen *screen, const struct uuid *id,
-                     const char *key, enum dev_tone tone, const char *text);
 /** Adds a line that belongs to no message. */
 void dev_screen_add(struct dev_screen *screen, enum dev_tone tone,
                     const char *text);
 void dev_screen_flush(struct dev_screen *screen);
 
+/** Keeps a line for dev_screen_flush_advice, so that errors come first. */
+void dev_screen_advise(struct dev_screen *screen, const char *format, ...)
+    PRINTF_LIKE(2, 3);
+void dev_screen_flush_advice(struct dev_screen *screen);
+
 /** Whether this is the first call with the key since dev_screen_forget. */
 bool dev_screen_is_new(struct dev_screen *screen, struct text key);
 void dev_screen_forget(struct dev_screen *screen);
-
-/** Appends the value with secrets masked. A long one ends with "...". */
-void dev_screen_value(const struct dev_screen *screen, struct text value,
-                      struct buffer *out);
 
 /** The first "FILE.lua:LINE" or "FILE.sql:LINE" in the text, or TEXT_NONE. */
 struct text dev_screen_location(const char *text);

@@ -58,7 +58,7 @@ enum status dev_version_load(struct dev_trace *trace, const char *database,
     if (status != STATUS_OK)
         goto free_version;
     v->settings.inputs.observes = true;
-    v->settings.inputs.wrapper = &trace->ops;
+    v->settings.inputs.wrapper = &trace->handlers.ops;
     status = application_load(&v->settings, APPLICATION_SCRIPTS, TEXT_NONE,
                               &v->app, diag);
     if (status != STATUS_OK)
