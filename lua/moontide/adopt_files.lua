@@ -21,7 +21,11 @@ return {
   databases = { store = @url },
   scripts = "handlers",
   strict = true, -- declared values arrive in one form, and null as nil
-  test = { scratch = true }, -- specs never write to the file in DATABASE_URL
+  test = {
+    scratch = true, -- specs never write to the file in DATABASE_URL
+    unique = true, -- testing.project enforces unique fields
+    chain_deadlines = true, -- host:advance fires each deadline at its time
+  },
 }
 ]]
 

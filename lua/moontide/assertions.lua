@@ -5,6 +5,7 @@
 --   assert.dead_lettered(host, "orders", { type = "order.Paid", error = "no such price" })
 --   assert.skipped(host, "orders", { position = 7 })
 --   assert.emitted(host, "mail.Wanted", { key = "A-1", payload = { iban = "X" }, count = 1 })
+--   assert.appended(host, "account.Closed", { aggregate = "bank.account", key = "A-1" })
 --   assert.published(host, "mail", "mail.Send", { key = "A-1", payload = { iban = "X" } })
 --   assert.scheduled_in(saga, "payment", "30m")
 --   assert.saga_state(saga, { total = 10 })
@@ -20,7 +21,9 @@ local WORDS = "key, type, position, status, failures, error, count"
 
 local compare = require "moontide.testing_compare"
 local microseconds = require "moontide.testing_time"
+local seen = require("moontide.testing_warnings").seen
 local stored = require "moontide.testing_rows"
+local warn_of_negation = require "moontide.testing_negations"
 local warn_of_words = require("moontide.testing_support").warn_of_words
 
 local assertions = {}
@@ -156,27 +159,79 @@ function assertions.rejected(state, arguments)
 end
 
 local EVENT_WORDS = { key = true, payload = true, count = true }
+local EVENTS_SHOWN = 20
 
--- Whether the list has such an event: by key and payload, as often as `count`.
-local function has_event(state, name, list, event_type, filter)
+-- The last events of the list, or only those of the expected type and key if there are many.
+local function listed(list, differences)
+  local lines = {}
+  for i, event in ipairs(list) do
+    if #list <= EVENTS_SHOWN or differences[i] or next(differences) == nil then
+      lines[#lines + 1] = ("  %d %s%s %s%s"):format(event.position or i, event.type,
+        event.key and " " .. event.key or "", require("moontide").json.encode(event.payload), differences[i] or "")
+    end
+  end
+  local shown = math.min(#lines, EVENTS_SHOWN)
+  return table.concat(lines, "\n", #lines - shown + 1)
+    .. (shown < #list and ("\n  and %d more"):format(#list - shown) or "")
+end
+
+-- Whether the list has such an event: by key and payload, as often as `count`. `done` completes "was ...".
+local function has_event(state, name, list, event_type, filter, done)
   for word in pairs(filter or {}) do
     if not EVENT_WORDS[word] then
-      error(("%s: unknown option '%s'; expected one of: key, payload, count"):format(name, tostring(word)), 0)
+      error(("%s: unknown option '%s'; expected one of: %skey, payload, count"):format(name, tostring(word),
+        name == "appended" and "aggregate, " or ""), 0)
     end
   end
   filter = filter or {}
-  local count, lines = 0, {}
+  local count, differences = 0, {}
   for i, event in ipairs(list) do
-    local named = (event_type == nil or event.type == event_type) and (filter.key == nil or event.key == filter.key)
-    local wrong = named and differs(event.payload, filter.payload, "payload") or ""
-    lines[#lines + 1] = ("  %d %s %s %s%s"):format(event.position or i, event.type, tostring(event.key),
-      require("moontide").json.encode(event.payload), wrong)
-    if named and wrong == "" then count = count + 1 end
+    if (event_type == nil or event.type == event_type) and (filter.key == nil or event.key == filter.key) then
+      differences[i] = differs(event.payload, filter.payload, "payload")
+      if differences[i] == "" then count = count + 1 end
+    end
   end
-  state.failure_message = ("%d of these are %s%s:\n%s"):format(count, tostring(event_type),
-    filter.key and " of " .. filter.key or "", #lines > 0 and table.concat(lines, "\n") or "  none")
-  if filter.count ~= nil then return count == filter.count end
-  return count > 0
+  local holds = filter.count == nil and count > 0 or count == filter.count
+  if holds == state.mod then return holds end
+  state.failure_message = ("expected %s%s%s%s%s to be %s, but %s"):format(state.mod and "" or "not ",
+    filter.count and tostring(filter.count) .. " " or "", tostring(event_type or "anything"),
+    filter.key and " with the key " .. tostring(filter.key) or "",
+    filter.payload ~= nil and " with the payload " .. compare.show(filter.payload) or "", done,
+    #list == 0 and "nothing was" or ("%s of these %s:\n%s"):format(count == 0 and "none" or count,
+      count > 1 and "match" or "matches", listed(list, differences)))
+  return holds
+end
+
+-- Says where else the host has events of the type, because each assertion sees only one kind.
+local function point_elsewhere(state, holds, host, event_type, name)
+  if holds or not state.mod or type(event_type) ~= "string" then return holds end
+  if name ~= "emitted" and #host:emitted(event_type) > 0 then
+    state.failure_message = ("%s\n%s was emitted; use assert.emitted"):format(state.failure_message, event_type)
+  elseif name ~= "appended" and #stored.events(host, { type = event_type }) > 0 then
+    state.failure_message = ("%s\n%s was appended to a stream; use assert.appended"):format(state.failure_message,
+      event_type)
+  end
+  return holds
+end
+
+--- appended(host or saga[, type[, { aggregate, key, payload, count }]]): a stream has such an event,
+--- whoever has appended it; `key` is the aggregate's id.
+function assertions.appended(state, arguments)
+  local host, event_type, given = unpack(arguments, 1, 3)
+  host = type(host) == "table" and (host.declaration and host.host or host)
+  if not (host and host.core) or type(event_type or "") ~= "string" or type(given or {}) ~= "table" then
+    error('appended takes a host, an event type and options, as in (host, "order.Paid", { key = "O-1" })', 0)
+  end
+  local filter, list = {}, {}
+  for word, value in pairs(given or {}) do filter[word] = value end
+  local aggregate = filter.aggregate
+  filter.aggregate = nil
+  for _, row in ipairs(stored.pick(stored.events(host, {}), "position type key aggregate_type payload")) do
+    if aggregate == nil or row.aggregate_type == aggregate then list[#list + 1] = row end
+  end
+  local holds = has_event(state, "appended", list, event_type, filter,
+    aggregate and "appended to " .. tostring(aggregate) or "appended")
+  return point_elsewhere(state, holds, host, event_type, "appended")
 end
 
 --- dispatched(host or saga, aggregate, id[, type[, { payload, count }]]): the stream has
@@ -193,7 +248,9 @@ function assertions.dispatched(state, arguments)
       list[#list + 1] = row
     end
   end
-  return has_event(state, "dispatched", list, event_type, filter)
+  if #list > 0 then seen.dispatched[aggregate] = true end
+  return has_event(state, "dispatched", list, event_type, filter,
+    ("appended to %s %s by a handler's command"):format(tostring(aggregate), tostring(id)))
 end
 
 --- published(host, publisher[, type[, { key, payload, count }]]): a message for
@@ -204,7 +261,8 @@ function assertions.published(state, arguments)
   for i, message in ipairs(list) do
     message.key, message.position = message.ordering_key, i
   end
-  return has_event(state, "published", list, message_type, filter)
+  return has_event(state, "published", list, message_type, filter,
+    publisher and "published to " .. tostring(publisher) or "published")
 end
 
 function assertions.emitted(state, arguments)
@@ -212,7 +270,9 @@ function assertions.emitted(state, arguments)
   if type(outcome) == "table" and type(outcome.emitted) == "function" then -- a host: what was captured
     local list = outcome:emitted(event_type) -- typed events are found only by their type
     if #list == 0 or list[1].position then list = outcome:emitted() end
-    return has_event(state, "emitted", list, event_type, payload)
+    for _, event in ipairs(list) do seen.emitted[event.type] = true end
+    local holds = has_event(state, "emitted", list, event_type, payload, "emitted")
+    return point_elsewhere(state, holds, outcome.host or outcome, event_type, "emitted")
   end
   state.failure_message = ("%s; expected %s%s"):format(decided(outcome), event_type,
     payload ~= nil and " " .. compare.show(payload) or "")
@@ -293,6 +353,10 @@ return function()
   local found, luassert = pcall(require, "luassert")
   if not found then return end
   for name, check in pairs(assertions) do
-    luassert:register("assertion", name, check)
+    luassert:register("assertion", name, function(state, arguments)
+      local holds = check(state, arguments)
+      if not holds and not state.mod then warn_of_negation(name, unpack(arguments, 1, 4)) end
+      return holds
+    end)
   end
 end

@@ -2,32 +2,39 @@
 -- takes its options, reads busted's from the global `arg` and gives the exit code.
 local coverage = require "moontide.coverage"
 local databases = require "moontide.testing_databases"
+local explain = require "moontide.specs_explain"
 local specs_probe = require "moontide.specs_probe"
+local warnings = require "moontide.testing_warnings"
 
--- Adds the scripts' stack trace and prints to the message of a failure, so that
--- each of busted's output formats shows them. The error that a spec can catch
--- stays as it is.
-local function explain_failures(core, probe)
+-- Adds the causes to the message of a failure, so that each of busted's output
+-- formats shows them. The error that a spec can catch stays as it is. Only on a
+-- terminal, the message keeps its control characters, which are luassert's colors.
+local function explain_failures(core, probe, colored)
   local publish = core.publish
   function core.publish(channel, ...)
-    local element, parent, message = ...
+    local element, parent, message, trace = ...
     if (channel[1] == "failure" or channel[1] == "error") and type(message) == "string" then
-      return publish(channel, element, parent, message .. specs_probe.explain(probe, message), select(4, ...))
+      if not colored and type(trace) == "table" then explain.clean_trace(probe, trace) end
+      message = (colored and message or explain.printable(probe, message)) .. explain.causes(probe, message)
+      return publish(channel, element, parent, message, select(4, ...))
     end
-    if channel[2] == "end" and (channel[1] == "test" or channel[1] == "file") then probe.reset() end
+    if channel[2] == "end" and (channel[1] == "test" or channel[1] == "file") then
+      probe.reset()
+      explain.reset()
+    end
     return publish(channel, ...)
   end
 end
 
 -- busted runs a test file without a test, or a folder without a file, and is
 -- content. Here that is a failure: nothing was checked.
-local function count_tests(probe)
+local function count_tests(probe, colored)
   local new_core = require "busted.core"
   local count = { tests = 0 }
 
   package.loaded["busted.core"] = function(...)
     local core = new_core(...)
-    explain_failures(core, probe)
+    explain_failures(core, probe, colored)
     core.subscribe({ "test", "end" }, function()
       count.tests = count.tests + 1
       return nil, true
@@ -69,7 +76,8 @@ return function(options)
 
   databases.begin(true)
   local probe = specs_probe.start(options)
-  local count = count_tests(probe)
+  local has_term, term = pcall(require, "term")
+  local count = count_tests(probe, has_term and term.isatty(io.stdout) and not chooses_a_format(given))
   -- busted takes its name from the file of the caller, and this must be no
   -- tail call, for it looks one level up.
   local call = assert(loadstring("local run = ...; run({ standalone = false })", "@moontide test"))
@@ -80,6 +88,7 @@ return function(options)
     for warning in options.warned:gmatch "[^\n]+" do known = known or probe.repeats(mistake, warning) end
     if not known then io.stderr:write("warning: ", mistake, "\n") end
   end
+  for _, warning in ipairs(warnings.all()) do io.stderr:write("warning: ", probe.printable(warning), "\n") end
   databases.drop_all()
   local unwritten = options.coverage and count.tests > 0
     and coverage.report(probe, options.scripts, options.coverage, chooses_a_format(given) and io.stderr or io.stdout)

@@ -16,7 +16,11 @@ return {
   outbox = { relay = true, keep = "7d" }, -- without `keep`, rows stay for ever
   jobs = { keep = "7d" },
   deploy = { abandon_after = "5m" }, -- old hosts go back if the new ones vanish
-  test = { scratch = true }, -- specs never write to the file in DATABASE_URL
+  test = {
+    scratch = true, -- specs never write to the file in DATABASE_URL
+    unique = true, -- testing.project enforces unique fields
+    chain_deadlines = true, -- host:advance fires each deadline at its time
+  },
 }
 ]] },
     { path = "handlers/orders.lua", text = [[
@@ -232,13 +236,13 @@ describe("orders", function()
 end)
 ]] },
     { path = "events.ndjson", text = [[
-{"aggregate_type":"shop.order","aggregate_id":"O-1","type":"order.Placed","payload":{"customer":"Ada"}}
-{"aggregate_type":"shop.order","aggregate_id":"O-1","type":"order.ItemAdded","payload":{"item":"tea","cents":450}}
-{"aggregate_type":"shop.order","aggregate_id":"O-2","type":"order.Placed","payload":{"customer":"Grace"}}
-{"aggregate_type":"shop.order","aggregate_id":"O-2","type":"order.ItemAdded","payload":{"item":"cup","cents":900}}
-{"aggregate_type":"shop.order","aggregate_id":"O-1","type":"order.Paid","payload":{}}
-{"aggregate_type":"shop.order","aggregate_id":"O-3","type":"order.Placed","payload":{"customer":"Alan"}}
-{"aggregate_type":"shop.order","aggregate_id":"O-3","type":"order.Cancelled","payload":{}}
+{"aggregate_type":"shop.order","aggregate_id":"O-1","type":"order.Placed","revision":0,"payload":{"customer":"Ada"}}
+{"aggregate_type":"shop.order","aggregate_id":"O-1","type":"order.ItemAdded","revision":0,"payload":{"item":"tea","cents":450}}
+{"aggregate_type":"shop.order","aggregate_id":"O-2","type":"order.Placed","revision":0,"payload":{"customer":"Grace"}}
+{"aggregate_type":"shop.order","aggregate_id":"O-2","type":"order.ItemAdded","revision":0,"payload":{"item":"cup","cents":900}}
+{"aggregate_type":"shop.order","aggregate_id":"O-1","type":"order.Paid","revision":0,"payload":{}}
+{"aggregate_type":"shop.order","aggregate_id":"O-3","type":"order.Placed","revision":0,"payload":{"customer":"Alan"}}
+{"aggregate_type":"shop.order","aggregate_id":"O-3","type":"order.Cancelled","revision":0,"payload":{}}
 ]] },
     { path = "README.md", text = [[
 # A small Moontide application

@@ -9,10 +9,12 @@
 local moontide = require "moontide" -- first: it refuses a Lua that is none of ours
 local core = require "moontide.core"
 local databases = require "moontide.testing_databases"
+local explain = require "moontide.specs_explain"
 local folding = require "moontide.testing_project"
 local mocks = require "moontide.testing_mocks"
 local reader = require "moontide.testing_config"
 local selecting = require "moontide.testing_select"
+local stubs = require "moontide.testing_stubs"
 local support = require "moontide.testing_support"
 
 local copy, merge, configuration, nearest = reader.copy, reader.merge, reader.read, reader.nearest
@@ -35,6 +37,17 @@ for _, name in ipairs {
   local method = Host[name]
   Host[name] = function(self, ...)
     databases.hide(self.database)
+    return method(self, ...)
+  end
+end
+
+-- These methods run handlers. The tail call keeps the spec's line in their errors.
+for _, name in ipairs { "run", "command", "decide", "deliver", "emit", "reproduce" } do
+  local method = Host[name]
+  Host[name] = function(self, ...)
+    explain.watch(self)
+    mocks.check(self.opening)
+    stubs.check_host(self)
     return method(self, ...)
   end
 end
@@ -152,7 +165,11 @@ function testing.host(options)
   merge(settings, options)
   settings.database = settings.database or fresh_database(settings)
   settings.log = merge({ level = "error" }, settings.log or {})
+  local opening = mocks.opening()
   local host = setmetatable({
+    app = app,
+    opening = opening,
+    chains = type(settings.test) == "table" and settings.test.chain_deadlines,
     core = databases.open(settings.database, function(handle)
       return at_spec(core.host, settings, app, now ~= nil, handle)
     end),
@@ -188,6 +205,7 @@ end
 -- states, more than once, and raises when the results differ. An event without
 -- id or occurred_at gets the same ones each time.
 function testing.project(declaration, events)
+  stubs.check_declaration(declaration)
   return folding.project(declaration, events, sandbox)
 end
 
@@ -206,10 +224,15 @@ testing.prove = require "moontide.prove" {
 --   given(account, events):when("withdraw", { amount = 5 }):rejects("insufficient funds")
 -- An outcome has rejects, accepts, emits, emits_nothing, leaves and another
 -- when, and the fields outcome, reason, details, events and state.
-testing.given = require "moontide.given" {
+local given = require "moontide.given" {
   core = core, decode = moontide.json.decode, encode = moontide.json.encode, event_of = event_of, flatten = flatten,
   folders = folders, sandbox = sandbox, object = moontide.object,
 }
+
+function testing.given(declaration, ...)
+  stubs.check_declaration(declaration)
+  return given(declaration, ...)
+end
 
 --- saga(declaration[, options]): one saga in a host of its own, driven step by
 -- step: start, reply, duplicate, late, advance, and what it did: published,

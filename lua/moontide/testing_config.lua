@@ -75,8 +75,10 @@ local configured = {} -- the values of testing.configure
 ---@return table
 local function sandbox(folder)
   local settings = nearest(folder)
-  return merge({ grants = settings.grants, modules = settings.modules, app = settings.app, strict = settings.strict },
-    { app = configured })
+  return merge({
+    grants = settings.grants, modules = settings.modules, app = settings.app, strict = settings.strict,
+    test = type(settings.test) == "table" and settings.test.unique ~= nil and { unique = settings.test.unique } or nil,
+  }, { app = configured })
 end
 
 return {

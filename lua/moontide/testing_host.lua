@@ -1,6 +1,8 @@
 --- The methods of a test host that add events, run consumers and read the results.
 local moontide = require "moontide"
+local chain = require "moontide.testing_advance"
 local http = require "moontide.testing_http"
+local mocks = require "moontide.testing_mocks"
 local reader = require "moontide.testing_config"
 local stored = require "moontide.testing_rows"
 local support = require "moontide.testing_support"
@@ -244,7 +246,10 @@ end
 
 --- advance(duration): moves the host's clock on, by seconds or "30m".
 function Host:advance(duration)
-  at_spec(self.core.advance, self.core, type(duration) == "number" and ("%.6fs"):format(duration) or duration)
+  duration = type(duration) == "number" and ("%.6fs"):format(duration) or duration
+  local span = self.chains and type(duration) == "string" and require("moontide.core").duration(duration)
+  if span and span > 0 then duration = ("%.6fs"):format(chain(self, span) / 1000000) end
+  at_spec(self.core.advance, self.core, duration)
 end
 
 --- Moves the host's clock forward to an RFC 3339 time.
@@ -253,6 +258,7 @@ function Host:advance_to(time)
   if at_spec(moontide.date.seconds, self:now(), time) < 0 then
     raise(("the clock is at %s and cannot go back; start earlier with testing.host { now = ... }"):format(self:now()))
   end
+  if self.chains then chain(self, moontide.date.seconds(self:now(), time) * 1000000) end
   self.core:advance_to(time)
 end
 
@@ -304,7 +310,9 @@ end
 -- raises, and goes on with the ones before, when they are not good or would
 -- halt a consumer (`accept`: it goes on with the read models that it has).
 function Host:reload(options)
+  local opened_at = mocks.opening().at
   local changed, version, changes = self.core:reload(check_words(options or {}, { "accept" }, "reload").accept)
+  if changed then self.opening.at = opened_at end
   return { changed = changed, version = version, changes = changes }
 end
 

@@ -57,9 +57,33 @@ local function admits(declaration, flat)
   return flat.aggregate_type == "" or #(declaration.aggregates or {}) == 0
 end
 
+--- Raises if two states have the same value in a unique field after message number `i`.
+---@param declaration table
+---@param states table<string, table>
+---@param event table
+---@param i integer
+local function check_unique(declaration, states, event, i)
+  for _, field in ipairs(declaration.fields or {}) do
+    local holders = {}
+    for key, state in pairs(field.unique and states or {}) do
+      local value = state[field.name]
+      if value ~= nil and value ~= moontide.null then
+        value = type(value) == "string" and core.canonical(value, field.type, field.precision, field.scale)
+          or encode(value, field.name)
+        local other = holders[value]
+        if other then
+          support.raise(("message %d (%s): unique: '%s' and '%s' have the same %s"):format(i, event.type,
+            other < key and other or key, other < key and key or other, field.name))
+        end
+        holders[value] = key
+      end
+    end
+  end
+end
+
 -- A declaration made inside the spec has no file of its own to load afresh:
 -- its handlers run here, each event and state a copy.
-local function fold_here(declaration, events)
+local function fold_here(declaration, events, unique)
   local states, firsts = {}, support.firsts_of(declaration, events)
   local latest = {} -- the number of each read model's latest state
   local lengths = {} -- by stream
@@ -76,12 +100,13 @@ local function fold_here(declaration, events)
     for _, key in ipairs(handler and keys_of(declaration, event, firsts[i]) or {}) do
       apply(declaration, states, key, event, flat)
     end
+    if unique then check_unique(declaration, states, event, i) end
   end
   return states
 end
 
-local function project_here(declaration, events)
-  local first, second = fold_here(declaration, events), fold_here(declaration, events)
+local function project_here(declaration, events, unique)
+  local first, second = fold_here(declaration, events, unique), fold_here(declaration, events)
   local a, b = encode(moontide.object(first), "states"), encode(moontide.object(second), "states")
   if a ~= b then
     error(("projection '%s' gives a different result when it runs again: %s and %s"):format(declaration.name, a, b), 3)
@@ -108,7 +133,9 @@ local function project(declaration, events, sandbox)
     flat.occurred_at = flat.occurred_at or EVENT_TIME
     list[i] = flat
   end
-  if declaration.file:match "_spec%.lua$" then return project_here(declaration, list) end
+  if declaration.file:match "_spec%.lua$" then
+    return project_here(declaration, list, (sandbox(app).test or {}).unique)
+  end
   local first = core.fold(app, scripts, declaration.name, list, sandbox(app))
   local second = core.fold(app, scripts, declaration.name, list, sandbox(app), true)
   if first ~= second then

@@ -59,6 +59,7 @@ struct settings {
     int64_t inbox_keep_us;       /* 0: no expiry */
     struct script_inputs inputs; /* `modules` and `app` */
     bool test_scratch;
+    bool test_chain_deadlines;
     bool jit;
     char **grants;    /* NULL-terminated */
     bool prepare;     /* keep prepared statements on the server */

@@ -4,6 +4,7 @@
 #include "front/kit/core_module.h"
 #include "front/kit/decide.h"
 #include "front/kit/test_host.h"
+#include "front/kit/test_trace.h"
 #include "script/value/value.h"
 
 #include <lauxlib.h>
@@ -64,6 +65,19 @@ static enum status run(struct test_host *host,
     if (status == STATUS_OK)
         result_write(&(struct result){.out = out}, &command_outcome_type,
                      &outcome);
+    for (size_t i = 0;
+         status == STATUS_OK && !outcome.repeated && i < outcome.nevents; i++) {
+        const struct aggregate_event *event = &outcome.events[i];
+
+        test_trace_event(
+            host, TOPIC_EVENT_STORE,
+            &(struct message){.position = event->position,
+                              .id = event->id,
+                              .key = event->aggregate_id,
+                              .type = event->type,
+                              .payload = event->payload,
+                              .aggregate_type = event->aggregate_type});
+    }
     aggregates_close(aggregates);
     return status;
 }

@@ -7,6 +7,7 @@
 #include "driver/db/url.h"
 #include "front/kit/core_command.h"
 #include "front/kit/core_database.h"
+#include "front/kit/core_declared.h"
 #include "front/kit/core_inbox.h"
 #include "front/kit/core_operate.h"
 #include "front/kit/core_read.h"
@@ -15,6 +16,7 @@
 #include "front/kit/test_http.h"
 #include "front/kit/test_mock.h"
 #include "front/kit/test_probe.h"
+#include "front/kit/test_trace.h"
 #include "run/host/host_live.h"
 #include "script/value/native.h"
 #include "script/value/value.h"
@@ -346,6 +348,8 @@ static int method_advance(lua_State *L)
         return luaL_error(L, "advance: %s would go past the year 9999",
                           text.data);
     clock_advance(&host->app.clock, us);
+    if (us > 0)
+        test_trace_clock(host);
     return 0;
 }
 
@@ -361,8 +365,10 @@ static int method_advance_to(lua_State *L)
     if (clock_parse(text, &time, &diag) != STATUS_OK ||
         application_clock(app, &now, &diag) != STATUS_OK)
         return raise_diag(L, &diag);
-    if (time > now)
+    if (time > now) {
         clock_advance(&app->clock, time - now);
+        test_trace_clock(core_module_host(L, 1));
+    }
     return 0;
 }
 
@@ -565,6 +571,7 @@ int luaopen_moontide_core(lua_State *L)
         core_operate_register(L);
         core_inbox_register(L);
         core_command_register(L);
+        core_declared_register(L);
         test_publisher_register(L);
         test_http_register(L);
         lua_setfield(L, -2, "__index");

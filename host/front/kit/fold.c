@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/map.h"
 #include "base/memory.h"
+#include "front/kit/fold_unique.h"
 #include "model/empty_lists.h"
 #include "script/vm/probe.h"
 #include "store/topic/previous_messages.h"
@@ -26,6 +27,7 @@ struct fold {
     const struct message *message;
     struct text *pending;
     size_t npending, pending_capacity;
+    struct fold_unique *unique; /* NULL if it is not enforced */
 };
 
 static enum status find(struct script *script, const char *name,
@@ -117,6 +119,56 @@ static bool wanted(const struct declaration *d, const struct message *m)
     return aggregate && declaration_reads(d, m->type);
 }
 
+/* A state that does not fit its fields has no values yet. The end of the fold
+ * reports it. */
+static void note_unique(struct fold *fold, size_t slot)
+{
+    const struct fold_key *k = &fold->keys[slot];
+    const struct handler_call call = call_of(fold, k->last, k->key);
+    struct arena arena = ARENA_EMPTY;
+    struct db_value *fields = arena_alloc(
+        &arena, (fold->declaration->nfields + 1) * sizeof(*fields));
+    struct buffer json = BUFFER_EMPTY;
+    struct failure ignored;
+    const bool fits = k->present && fold->handler.ops->state_encode(
+                                        fold->handler.code, &call, slot, &json,
+                                        fields, &arena, &ignored) == STATUS_OK;
+
+    fold_unique_set(fold->unique, fold->declaration, slot,
+                    fits ? fields : NULL);
+    buffer_free(&json);
+    arena_free(&arena);
+}
+
+static enum status check_unique(struct fold *fold, struct failure *failure)
+{
+    for (size_t i = 0; i < fold->npending; i++)
+        note_unique(fold, slot_of(fold, fold->pending[i]));
+    for (size_t i = 0; i < fold->npending; i++) {
+        size_t holder;
+        const char *field = fold_unique_take(fold->unique, fold->declaration,
+                                             slot_of(fold, fold->pending[i]),
+                                             &holder);
+
+        if (field == NULL)
+            continue;
+        failure_set(failure, false, "unique",
+                    "'%.*s' and '%.*s' have the same %s",
+                    TEXT_ARGS(fold->keys[holder].key),
+                    TEXT_ARGS(fold->pending[i]), field);
+        return STATUS_FAILED;
+    }
+    return STATUS_OK;
+}
+
+static bool has_unique(const struct declaration *d)
+{
+    for (size_t i = 0; i < d->nfields; i++)
+        if (d->fields[i].unique)
+            return true;
+    return false;
+}
+
 static enum status apply_message(struct fold *fold, struct diag *diag)
 {
     const struct message *m = fold->message;
@@ -132,6 +184,8 @@ static enum status apply_message(struct fold *fold, struct diag *diag)
         take_key(fold, m->key);
     for (size_t i = 0; status == STATUS_OK && i < fold->npending; i++)
         status = apply(fold, fold->pending[i], &failure, diag);
+    if (status == STATUS_OK && fold->unique != NULL)
+        status = check_unique(fold, &failure);
     if (status == STATUS_FAILED)
         return diag_set(diag, STATUS_FAILED, "message %" PRId64 " (%.*s): %s",
                         m->position, TEXT_ARGS(m->type), failure.reason);
@@ -263,6 +317,7 @@ enum status fold_messages(const struct script_options *options,
 {
     struct fold fold = {.arena = ARENA_EMPTY};
     struct buffer first = BUFFER_EMPTY, second = BUFFER_EMPTY;
+    struct fold_unique unique = {.nslots = 0};
     struct message *messages;
     struct first_event *firsts;
     struct script *script;
@@ -285,8 +340,13 @@ enum status fold_messages(const struct script_options *options,
         messages[i] = message_of(&events[i], i);
     firsts = link_firsts(messages, count);
     (void)previous_messages_chain(messages, count, NULL);
+    if (status == STATUS_OK && options->inputs.folds_unique &&
+        has_unique(fold.declaration))
+        fold.unique = &unique;
     if (status == STATUS_OK)
         status = run_pass(&fold, messages, count, remember, &first, diag);
+    fold_unique_free(&unique);
+    fold.unique = NULL;
     probe_mute(options->inputs.probe, true);
     if (status == STATUS_OK)
         status = run_pass(&fold, messages, count, remember, &second, diag);

@@ -9,6 +9,7 @@
 #include "front/kit/test_mock.h"
 #include "front/kit/test_probe.h"
 #include "front/kit/test_source.h"
+#include "front/kit/test_trace.h"
 #include "model/empty_lists.h"
 
 /* The tables exist already, because a spec may append before the host starts.
@@ -134,6 +135,24 @@ static enum status store_events(struct test_host *host, bool capture,
     return status;
 }
 
+static void trace_written(const struct test_host *host, bool capture,
+                          const struct append_event *event,
+                          const struct append_result *result)
+{
+    const struct message message = {
+        .position = result->position,
+        .id = result->id,
+        .key = capture ? event->key : event->aggregate_id,
+        .type = event->type,
+        .payload = event->payload,
+        .aggregate_type = capture ? TEXT_NONE : event->aggregate_type,
+    };
+
+    if (!result->repeated)
+        test_trace_event(
+            host, capture ? TOPIC_EVENT_CAPTURE : TOPIC_EVENT_STORE, &message);
+}
+
 static enum status write_events(struct test_host *host, bool capture,
                                 struct append_event *events, size_t count,
                                 struct append_result *results,
@@ -145,6 +164,8 @@ static enum status write_events(struct test_host *host, bool capture,
     empty_lists_fix_events(script_event_types(host->app.script), events, count,
                            &arena);
     status = store_events(host, capture, events, count, results, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        trace_written(host, capture, &events[i], &results[i]);
     arena_free(&arena);
     return status;
 }
@@ -175,6 +196,7 @@ enum status test_host_run(struct test_host *host,
         return status;
     host_retry_stalled(host->host);
     status = host_drain(host->host, progress, diag);
+    test_trace_ran(host);
     return status == STATUS_OK ? host_stalled(host->host, diag) : status;
 }
 

@@ -1,8 +1,11 @@
 #include "front/kit/test_probe.h"
 
 #include "base/memory.h"
+#include "base/printable.h"
 #include "front/kit/app_files.h"
+#include "front/kit/core_module.h"
 #include "front/kit/debugger_prompt.h"
+#include "front/kit/test_trace.h"
 #include "script/call/mistake.h"
 #include "script/vm/compiler.h"
 #include "script/vm/probe.h"
@@ -34,6 +37,7 @@ struct test_probe {
     struct recent prints;   /* location and text */
     struct recent failures; /* message and trace */
     struct buffer warnings; /* distinct lines */
+    struct test_trace trace;
 };
 
 static void recent_add(struct recent *recent, const char *a, const char *b)
@@ -198,7 +202,7 @@ static void sandbox_returned(lua_State *L)
 static void sandbox_failed(struct script_probe *self, const char *message,
                            const char *trace)
 {
-    if (trace[0] != '\0')
+    if (trace[0] != '\0' && !self->muted)
         recent_add(&((struct test_probe *)self)->failures, message, trace);
 }
 
@@ -220,9 +224,15 @@ static void sandbox_mistaken(struct script_probe *self, const char *warning)
 void test_probe_connect(lua_State *L, const char *folder,
                         struct script_inputs *inputs)
 {
-    inputs->probe = (struct script_probe *)probe_of_specs(L);
+    struct test_probe *p = probe_of_specs(L);
+
+    inputs->probe = (struct script_probe *)p;
     inputs->probe_folder = folder;
-    inputs->observes = inputs->probe != NULL;
+    inputs->observes = p != NULL;
+    if (p == NULL)
+        return;
+    inputs->wrapper = &p->trace.trace.ops;
+    trace_book_divide(&p->trace.book, "(another host or fold starts)");
 }
 
 /* --- the functions of moontide.core --------------------------------------- */
@@ -276,6 +286,29 @@ static int probe_recent(lua_State *L)
     return 2;
 }
 
+/* probe.trace() -> the trace of the running spec, as lines of text */
+static int probe_trace(lua_State *L)
+{
+    struct buffer *out = core_module_scratch(L);
+
+    test_trace_read(&probe_of_specs(L)->trace, out, false);
+    lua_pushlstring(L, buffer_text(out).data, out->len);
+    return 1;
+}
+
+/* probe.printable(text) -> the text with escapes; see base/printable.h */
+static int probe_printable(lua_State *L)
+{
+    struct buffer *out;
+    struct text text;
+
+    text.data = luaL_checklstring(L, 1, &text.len);
+    out = core_module_scratch(L);
+    printable_append(out, text);
+    lua_pushlstring(L, buffer_text(out).data, out->len);
+    return 1;
+}
+
 /* probe.warnings() -> the mistakes of all scripts so far, as lines of text */
 static int probe_warnings(lua_State *L)
 {
@@ -294,13 +327,14 @@ static int probe_repeats(lua_State *L)
     return 1;
 }
 
-/* probe.reset(): forgets the prints and failures, and ends stepping */
+/* probe.reset(): forgets the prints, failures and trace, and ends stepping */
 static int probe_reset(lua_State *L)
 {
     struct test_probe *p = probe_of_specs(L);
 
     recent_clear(&p->prints);
     recent_clear(&p->failures);
+    test_trace_read(&p->trace, NULL, true);
     p->debugger.last.thread = NULL;
     if (p->debugger.mode != DEBUGGER_QUIT)
         p->debugger.mode = DEBUGGER_RUN;
@@ -316,6 +350,7 @@ static int probe_gc(lua_State *L)
     recent_clear(&p->prints);
     recent_clear(&p->failures);
     buffer_free(&p->warnings);
+    test_trace_close(&p->trace);
     line_counts_free(&p->lines);
     debugger_free(&p->debugger);
     return 0;
@@ -336,10 +371,11 @@ static bool option(lua_State *L, const char *name)
 static int core_probe(lua_State *L)
 {
     static const luaL_Reg functions[] = {
-        {"hits", probe_hits},         {"add_break", probe_add_break},
-        {"step", probe_step},         {"reset", probe_reset},
-        {"recent", probe_recent},     {"repeats", probe_repeats},
-        {"warnings", probe_warnings}, {NULL, NULL},
+        {"hits", probe_hits},           {"add_break", probe_add_break},
+        {"step", probe_step},           {"reset", probe_reset},
+        {"recent", probe_recent},       {"repeats", probe_repeats},
+        {"warnings", probe_warnings},   {"trace", probe_trace},
+        {"printable", probe_printable}, {NULL, NULL},
     };
     struct test_probe *p;
 
@@ -363,6 +399,7 @@ static int core_probe(lua_State *L)
     };
     if (realpath(".", p->folder) == NULL)
         return luaL_error(L, "cannot determine the working folder");
+    test_trace_open(&p->trace);
     lua_createtable(L, 0, 1);
     lua_pushcfunction(L, probe_gc);
     lua_setfield(L, -2, "__gc");

@@ -1,7 +1,8 @@
 /*
  * Test probe -- observes the Lua state of the specs and every sandbox that they
- * open. It keeps the scripts' prints and stack traces for a failing spec, and
- * passes executed lines to the coverage counts and the debugger.
+ * open. It keeps the trace, and the scripts' prints and stack traces, for a
+ * failing spec. It passes executed lines to the coverage counts and the
+ * debugger.
  */
 #ifndef HOST_FRONT_KIT_TEST_PROBE_H
 #define HOST_FRONT_KIT_TEST_PROBE_H

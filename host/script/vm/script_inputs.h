@@ -16,12 +16,13 @@ struct script_inputs {
     bool strict;         /* see script/value/declared_value.h */
     bool observes;       /* also warn of the mistakes that take time to find */
     bool in_spec;        /* a query with bad SQL fails only when it runs */
+    bool folds_unique;   /* testing.project enforces `unique` */
     bool calls_services; /* http.allow is set: reruns must be reproducible */
     /** Asks a spec about a mocked module. The reply lives until the next call,
      * and is TEXT_NONE on failure. */
     struct text (*mock)(void *arg, struct text request);
     void *mock_arg;
-    /** Replaces handler_call_ops, for the trace of `moontide dev`. */
+    /** Replaces handler_call_ops, for front/kit/trace.h. */
     const struct handler_ops *wrapper;
     struct script_probe *probe; /* see script/vm/probe.h */
     const char *probe_folder;   /* chunk names are relative to this folder */

@@ -309,11 +309,11 @@ function Host:next_retry(consumer) end
 ---@return string
 function Host:advance_to_retry(consumer) end
 
---- Advances the clock by a duration.
+--- Advances the clock by a duration. With `test.chain_deadlines`, it runs the host now and at each deadline.
 ---@param duration number | string seconds or "30m"
 function Host:advance(duration) end
 
---- Advances the clock to a time.
+--- Advances the clock to a time, like `advance`.
 ---@param time string RFC 3339, not before host:now()
 function Host:advance_to(time) end
 
@@ -686,6 +686,12 @@ function luassert.saga_state(saga, state) end
 --- Asserts that the saga is completed.
 ---@param saga moontide.testing.Saga
 function luassert.ended(saga) end
+
+--- Asserts that a stream has a matching event, whoever has appended it. `key` is the aggregate's id.
+---@param host moontide.testing.Host | moontide.testing.Saga
+---@param type? string
+---@param expected? { aggregate?: string, key?: string, payload?: any, count?: integer }
+function luassert.appended(host, type, expected) end
 
 --- Asserts that the command of a handler, or of this saga, appended an event to the stream.
 ---@param host moontide.testing.Host | moontide.testing.Saga
