@@ -277,7 +277,8 @@ Next steps:
     { path = ".luarc.json", text = [[
 {
   "runtime.version": "LuaJIT",
-  "workspace.library": []] .. library .. [["${3rd}/busted/library", "${3rd}/luassert/library"],
+  "workspace.library": []] .. library .. [[".moontide-types.lua", "${3rd}/busted/library", "${3rd}/luassert/library"],
+  "workspace.preloadFileSize": 10000,
   "diagnostics.globals": ["env", "file"]
 }
 ]] },

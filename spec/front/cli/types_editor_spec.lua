@@ -249,6 +249,13 @@ describe("lua-language-server #conda", function()
     assert.matches("^handlers/typo.lua:%d+: undefined%-field", problems[1])
   end)
 
+  it("reads the file although git ignores it and it is large", function()
+    app:write(".gitignore", TYPES)
+    declare(SHOP)
+    app:write(TYPES, app:read(TYPES) .. ("-- " .. ("a"):rep(99) .. "\n"):rep(6000))
+    assert.matches("field `custmer`", warnings({ placed "print(event.payload.custmer)" })[1][1])
+  end)
+
   for _, example in ipairs { "bank", "courses", "delivery", "orders", "web" } do
     it("has no warning for the example " .. example, function()
       app:shell('rm -r handlers spec && cp -r "$EXAMPLE"/* .', nil, { EXAMPLE = folder.source("examples/" .. example) })

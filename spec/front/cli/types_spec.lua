@@ -81,7 +81,7 @@ describe("moontide types", function()
     assert.same(before, report())
   end)
 
-  it("prints the editor's settings until they name the annotations of the API", function()
+  it("prints the editor's settings until they name both kinds of annotations", function()
     declare(typed "customer")
     app:write(".luarc.json", "{}")
     local settings = app:expect(0, "types").err:match "%.luarc%.json:\n(.*)"
@@ -93,9 +93,8 @@ describe("moontide types", function()
 
   it("has nothing to do in a new application, whatever the environment names", function()
     app:ok("new", "shop", { env = { DATABASE_URL = "unknown:", MOONTIDE_SCRIPTS = "other" } })
-    assert.equal("", app:expect(0, "types", { cwd = app:file "shop" }).err)
-    app:ok("new", "other", { env = { DATABASE_URL = "unknown:", MOONTIDE_SCRIPTS = "other" } })
-    app:ok("types", "--check", { cwd = app:file "other" })
+    local result = app:expect(0, "types", { cwd = app:file "shop" })
+    assert.same({ "./" .. FILE .. " is current\n", "" }, { result.out, result.err })
   end)
 
   it("accepts an undeclared event type, but not a saved misspelling of a certain one", function()

@@ -10,39 +10,54 @@
 #define EDITOR_SETTINGS     ".luarc.json"
 #define EDITOR_SETTINGS_MAX ((size_t)1 << 20)
 
-/* The application's annotations need those of the API. The editor's settings
- * belong to the user and may have comments, so they are not rewritten. */
+/* The settings belong to the user and may have comments, so they are only
+ * searched. They need the application's annotations and those of the API. */
+static bool is_connected(const char *path, const char *api)
+{
+    struct buffer text = BUFFER_EMPTY;
+    struct diag ignored;
+    const bool found = buffer_read_file(&text, path, EDITOR_SETTINGS_MAX,
+                                        &ignored) == STATUS_OK &&
+                       strstr(buffer_text(&text).data, TYPES_FILE) != NULL &&
+                       strstr(buffer_text(&text).data, api) != NULL;
+
+    buffer_free(&text);
+    return found;
+}
+
+static enum status print_settings(struct cli *cli, const char *path,
+                                  struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const struct template_file *files = NULL;
+    enum status status = template_files(&arena, &files, diag);
+
+    for (size_t i = 0; status == STATUS_OK && files[i].path != NULL; i++)
+        if (strcmp(files[i].path, EDITOR_SETTINGS) == 0)
+            fprintf(cli->err,
+                    "\nTo connect your editor, put these settings into %s:\n%s",
+                    path, files[i].text);
+    arena_free(&arena);
+    return status;
+}
+
 static enum status advise(struct cli *cli, const char *app_dir,
                           struct diag *diag)
 {
-    struct buffer path = BUFFER_EMPTY, text = BUFFER_EMPTY;
-    struct arena arena = ARENA_EMPTY;
-    const struct template_file *file;
-    char folder[PATH_MAX];
-    struct diag ignored;
+    struct buffer path = BUFFER_EMPTY;
+    char api[PATH_MAX];
+    const bool has_api = template_annotations(api);
     enum status status = STATUS_OK;
 
     path_join(app_dir, EDITOR_SETTINGS, &path);
-    if (buffer_read_file(&text, path.data, EDITOR_SETTINGS_MAX, &ignored) ==
-            STATUS_OK &&
-        strstr(buffer_text(&text).data, "/meta") != NULL)
-        goto done;
-    status = template_files(&arena, &file, diag);
-    if (status != STATUS_OK)
-        goto done;
-    while (strcmp(file->path, EDITOR_SETTINGS) != 0)
-        file++;
-    fprintf(cli->err,
-            "\nTo connect your editor, put these settings into %s:\n%s",
-            path.data, file->text);
-    if (!template_annotations(folder))
-        fputs("This installation lacks the annotations of the API. Add the "
-              "folder lua/moontide/meta of the source code to "
-              "workspace.library.\n",
-              cli->err);
-done:
-    arena_free(&arena);
-    buffer_free(&text);
+    if (!is_connected(path.data, has_api ? api : "/meta")) {
+        status = print_settings(cli, path.data, diag);
+        if (!has_api)
+            fputs("This installation lacks the annotations of the API. Add the "
+                  "folder lua/moontide/meta of the source code to "
+                  "workspace.library.\n",
+                  cli->err);
+    }
     buffer_free(&path);
     return status;
 }
