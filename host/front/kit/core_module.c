@@ -173,6 +173,20 @@ static int method_close(lua_State *L)
     return 0;
 }
 
+/* The database of a forgotten host is never passed on, so it must not keep a
+ * connection. */
+static int host_gc(lua_State *L)
+{
+    const struct box *box = luaL_checkudata(L, 1, HOST_TYPE);
+    struct test_database *database = box->host != NULL ? box->host->database
+                                                       : NULL;
+
+    (void)method_close(L);
+    if (database != NULL)
+        test_database_forget(database);
+    return 0;
+}
+
 typedef enum status (*write_fn)(struct test_host *host,
                                 struct append_event *events, size_t count,
                                 struct append_result *results,
@@ -562,7 +576,7 @@ int luaopen_moontide_core(lua_State *L)
     }
     lua_pop(L, 1);
     if (luaL_newmetatable(L, HOST_TYPE)) {
-        lua_pushcfunction(L, method_close);
+        lua_pushcfunction(L, host_gc);
         lua_setfield(L, -2, "__gc");
         lua_newtable(L);
         luaL_register(L, NULL, host_methods);

@@ -47,7 +47,7 @@ static void disconnect(struct test_database *database)
     arena_free(&database->arena);
 }
 
-static void forget_tables(struct test_database *database)
+void test_database_forget(struct test_database *database)
 {
     if (database->borrower == NULL)
         disconnect(database);
@@ -58,7 +58,7 @@ static void forget_tables(struct test_database *database)
 enum status test_database_drop(struct test_database *database,
                                struct diag *diag)
 {
-    forget_tables(database);
+    test_database_forget(database);
     return scratch_run_drop(database->run, database->number, diag);
 }
 
@@ -66,7 +66,7 @@ void test_database_free(struct test_database *database)
 {
     if (database == NULL)
         return;
-    forget_tables(database);
+    test_database_forget(database);
     buffer_free(&database->url);
     buffer_free(&database->names);
     mem_free(database);
@@ -79,7 +79,7 @@ static enum status strip(struct test_database *database, struct diag *diag)
                                          database->mark, database->db, diag)
                                    : STATUS_OK;
 
-    forget_tables(database);
+    test_database_forget(database);
     return status;
 }
 
@@ -182,7 +182,7 @@ enum status test_database_reach(struct test_database *database,
         status = application_reach(app, needs, diag);
     if (status != STATUS_OK) {
         application_disconnect(app);
-        forget_tables(database);
+        test_database_forget(database);
         return status;
     }
     if (blank)
@@ -201,7 +201,7 @@ void test_database_give_back(struct test_database *database,
     (void)db_lend_end(database->db, app->db);
     if (database->mark == NULL ||
         db_lend_renew(database->db, &ignored) != STATUS_OK)
-        forget_tables(database);
+        test_database_forget(database);
 }
 
 bool test_database_reset(struct test_database *database)

@@ -29,6 +29,9 @@ enum status test_database_reach(struct test_database *database,
 void test_database_give_back(struct test_database *database,
                              struct application *app);
 
+/** Gives up reusing it, and closes the connection unless a host has it. */
+void test_database_forget(struct test_database *database);
+
 /** Removes everything that the last spec has left. Returns false if the
  * database must be dropped instead. */
 bool test_database_reset(struct test_database *database);

@@ -138,6 +138,22 @@ dialect.servers(function(database)
         assert.are_not.equal(first.database, visit().database)]]
     end)
 
+    it("keep no connection of a host that was never closed", function()
+      app:write("spec/a_spec.lua", HEAD .. ([[
+        local id
+        it("forgets a host", function() id = visit():query(%q)[1].id end)
+        it("outlives its session", function()
+          local host, limit = visit(), os.time() + 30
+          repeat
+            collectgarbage()
+            assert.is_true(os.time() < limit)
+          until #host:query(%q .. id) == 0
+        end)]]):format(postgres and "SELECT pg_backend_pid() AS id" or "SELECT connection_id() AS id",
+        postgres and "SELECT 1 FROM pg_stat_activity WHERE pid = "
+          or "SELECT 1 FROM information_schema.processlist WHERE id = "))
+      app:ok("test", "--database", app.db.url)
+    end)
+
     it("keep no object that a spec has created", function()
       local statements = postgres and [[
         "CREATE SEQUENCE extra", "CREATE TYPE mood AS ENUM ('ok')", "CREATE MATERIALIZED VIEW frozen AS SELECT 1 AS n",
