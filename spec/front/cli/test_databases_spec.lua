@@ -161,6 +161,7 @@ dialect.servers(function(database)
         "CREATE TRIGGER refuse BEFORE INSERT OR DELETE ON EVENT_STORE EXECUTE FUNCTION refuse()",]] or [[
         "CREATE FUNCTION refuse() RETURNS INT DETERMINISTIC RETURN 1",
         "CREATE TRIGGER refuse BEFORE INSERT ON EVENT_STORE FOR EACH ROW SIGNAL SQLSTATE '45000'",]]
+      if database.oracle then statements = "" end -- MySQL cannot prepare these statements
       passes(([[
         local url
         for _ = 1, 2 do
