@@ -256,8 +256,8 @@ local OUTCOMES = { "success", "success", "success", "rejection", "rejection", "l
 local RESULTS = { kit.member "first", kit.member "second", kit.word("json", "third"), 0, true }
 
 host:mock_http("https://service.test/", function(request)
-  local answer = { reason = kit.word("rejection", "r" .. math.random(3)), outcome = kit.pick(OUTCOMES),
-    result = kit.maybe(kit.pick(RESULTS), 0.8) }
+  local answer = { reason = kit.word("rejection", "r" .. math.random(3)), result = kit.maybe(kit.pick(RESULTS), 0.8),
+    outcome = table.remove(saga.outcomes, 1) or kit.pick(OUTCOMES) }
   table.insert(requests, { json = request.json, key = request.headers["idempotency-key"], answer = answer })
   if answer.outcome == "lost" then return { error = "no response" } end
   return { status = tonumber(answer.outcome), json = answer }
@@ -293,8 +293,9 @@ function actions.work()
 end
 
 --- The saga is paused while the job stores its outcome, so the outcome meets a timeout or a cancellation.
-function actions.race()
-  local message, cancels = runnable(), can_abort() and kit.maybe(true)
+---@param cancels boolean?
+local function race(cancels)
+  local message = runnable()
   if not message then return end
   host:pause(saga.type)
   if cancels then cancel_by_event() end
@@ -311,6 +312,10 @@ function actions.race()
   run(1)
   abort(message)
 end
+
+function actions.race_timeout() race(false) end
+
+function actions.race_cancel() race(can_abort()) end
 
 function actions.relay()
   local expected, seen = {}, {}
@@ -448,13 +453,28 @@ local function check()
   check_problems(shown)
 end
 
-local CHOICES = { "work", "work", "work", "work", "race", "reply", "reply", "reply", "reply", "relay", "time_out",
-  "cancel", "retry", "fresh", "fresh", "fresh", "confirm", "delete_jobs", "gate", "restart", "resolve" }
+-- The actions by the kind of the awaited message. A repeat makes one more likely.
+local REPAIRS = { "time_out", "cancel", "retry", "fresh", "fresh", "fresh", "confirm", "restart", "resolve", "reply" }
+local CHOICES = {
+  call = { "work", "work", "work", "work", "work", "race_timeout", "race_cancel", "delete_jobs", unpack(REPAIRS) },
+  publisher = { "reply", "reply", "reply", "reply", "reply", "reply", "relay", "work", unpack(REPAIRS) },
+  ["local"] = { "gate", "gate", "gate", "gate", "work", unpack(REPAIRS) },
+  none = { "reply", "reply", "resolve" },
+}
 
-for number = 1, 16 do
+-- Chance rarely reaches these situations, so the sagas that have only calls begin with them.
+local OPENINGS = {
+  [4] = { "race_cancel", outcomes = { "success" } },
+  [8] = { "work", "fresh", "race_cancel", outcomes = { "lost", "success" } },
+  [12] = { "work", "work", outcomes = { "success", "504", "rejection" } },
+  [16] = { "work", "fresh", "work", outcomes = { "success", "snooze", "rejection" } },
+}
+
+for number = 1, 20 do
+  local opening = OPENINGS[number] or {}
   local name = "saga" .. number % 4 + 1
   saga = { type = name, id = kit.word("key", "o" .. number), steps = shapes[name], messages = {}, debts = {},
-    results = {}, rounds = {}, keys = {} }
+    results = {}, rounds = {}, keys = {}, outcomes = opening.outcomes or {} }
   kit.action = moontide.json.encode(saga.steps)
   set_gate("forward", math.random() < 0.8)
   set_gate("back", math.random() < 0.7)
@@ -468,7 +488,7 @@ for number = 1, 16 do
     local kind = saga.awaited and saga.awaited.kind
     local late = kit.collect(saga.messages, function(item) return item.kind == "publisher" and not item.answered end)
     if not kind and (#late == 0 or turn > 12 and kit.maybe(true, 0.3)) then break end
-    local action = turn > 30 and kind and "confirm" or kit.pick(kind and CHOICES or { "reply", "reply", "resolve" })
+    local action = opening[turn] or turn > 30 and kind and "confirm" or kit.pick(CHOICES[kind or "none"])
     kit.action = kit.action .. " " .. action
     actions[action]()
     check()
