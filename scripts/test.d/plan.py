@@ -17,8 +17,8 @@ from outcome import Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
-               "shadow", "changes", "decisions", "forget")
-CI_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite")
+               "shadow", "changes", "decisions", "forget", "sources", "calls")
+CI_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite", "calls postgres")
 MYSQL_SPECS = ("spec/driver/db/mysql_spec.lua", "spec/driver/db/guard_spec.lua",
                "spec/driver/db/mysql_login_spec.lua")
 # The specs, by file, that run the other statements and rules that differ on MySQL 8.
@@ -164,7 +164,7 @@ def faults(case: str, dialect: str, log: Log) -> Outcome:
 
 def fault_jobs() -> Iterator[Job]:
     """A release needs each case on PostgreSQL. SQLite and MariaDB take turns as its second."""
-    for number, case in enumerate((*FAULT_CASES, "sources")):
+    for number, case in enumerate(FAULT_CASES):
         for dialect in DIALECTS:
             name, needed = f"{case} {dialect}", ("postgres", ("sqlite", "mysql")[number % 2])
             yield Job("faults", name, partial(faults, case, dialect),
@@ -220,7 +220,7 @@ def conda_server_jobs() -> Iterator[Job]:
     yield mysql8("examples-mysql8", "", examples_on_servers)
     yield newest("examples-newest", "", examples_on_servers)
     yield mysql8("connections-mysql8", "", lambda log: steps.other_servers(log, None))
-    for case in FAULT_CASES:
+    for case in (case for case in FAULT_CASES if case != "sources"):
         yield mysql8("faults-mysql8", case, partial(faults, case, "mysql"), tier=Tier.EXHAUSTIVE)
     yield mysql8("ctest-mysql8", "", partial(mysql_c_tests, "*"), "asan", targets=("all",),
                  files=c_tests, tier=Tier.EXHAUSTIVE)
