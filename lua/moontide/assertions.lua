@@ -204,7 +204,7 @@ end
 
 -- Says where else the host has events of the type, because each assertion sees only one kind.
 local function point_elsewhere(state, holds, host, event_type, name)
-  if holds or not state.mod or type(event_type) ~= "string" then return holds end
+  if holds or not state.mod or type(event_type) ~= "string" or not host.core then return holds end
   if name ~= "emitted" and #host:emitted(event_type) > 0 then
     state.failure_message = ("%s\n%s was emitted; use assert.emitted"):format(state.failure_message, event_type)
   elseif name ~= "appended" and #stored.events(host, { type = event_type }) > 0 then
@@ -355,7 +355,9 @@ return function()
   for name, check in pairs(assertions) do
     luassert:register("assertion", name, function(state, arguments)
       local holds = check(state, arguments)
-      if not holds and not state.mod then warn_of_negation(name, unpack(arguments, 1, 4)) end
+      local last = arguments[arguments.n]
+      local denies = not state.mod or type(last) == "table" and rawget(last, "count") == 0
+      if denies and not holds == not state.mod then warn_of_negation(name, unpack(arguments, 1, 4)) end
       return holds
     end)
   end

@@ -37,7 +37,7 @@ end
 function reasons.emitted(declared, host, event_type)
   if type(event_type) ~= "string" or contains(declared.typed, event_type) then return end
   if is_of_streams(declared, host, event_type) then
-    return ("it sees only the events of ctx:emit, and %s is an event of a stream; use assert.is_not.appended")
+    return ("it sees only the events of ctx:emit, and %s is an event of a stream; use assert.appended")
       :format(event_type), function() return not warnings.seen.emitted[event_type] end
   end
 end
@@ -49,7 +49,7 @@ function reasons.appended(declared, host, event_type)
     if contains(aggregate.types, event_type) then return end
   end
   if contains(declared.typed, event_type) or #host:emitted(event_type) > 0 and not streams() then
-    return ("%s is emitted, and belongs to no stream; use assert.is_not.emitted"):format(event_type)
+    return ("%s is emitted, and belongs to no stream; use assert.emitted"):format(event_type)
   end
 end
 
@@ -101,7 +101,7 @@ function reasons.scheduled_in(declared, _, name, saga)
   end
 end
 
---- Call it when the negated assertion `name` has passed. It never raises an error.
+--- Call it when the assertion `name` has passed, if it is negated or has `count = 0`.
 ---@param name string
 ---@param subject any a host, a saga or an outcome
 ---@param ... any the other arguments
@@ -113,6 +113,6 @@ return function(name, subject, ...)
     return reasons[name](json.decode(host.core:declared()), host, unpack(arguments, 1, 3))
   end)
   if good and reason then
-    warnings.add(warnings.where(), ("assert.is_not.%s can never fail: %s"):format(name, reason), holds)
+    warnings.add(warnings.where(), ("this assert.%s can never fail: %s"):format(name, reason), holds)
   end
 end

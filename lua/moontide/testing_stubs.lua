@@ -15,7 +15,9 @@ if found and not placed[spy] then
   placed[spy] = true
   function spy.on(target, key)
     local made = on(target, key)
-    placed[#placed + 1] = { spy = made, target = target, key = key, where = warnings.where() }
+    if type(target) == "table" then
+      placed[#placed + 1] = { spy = made, target = target, key = key, where = warnings.where() }
+    end
     return made
   end
 end
@@ -37,8 +39,8 @@ end
 local function check(loads)
   for i = #placed, 1, -1 do
     local entry = placed[i]
-    local active = rawequal(rawget(entry.target, entry.key), entry.spy)
-    local name, path = module_of(active and entry.target)
+    local name, path
+    if rawequal(rawget(entry.target, entry.key), entry.spy) then name, path = module_of(entry.target) end
     local unreached = name and path and loads(path)
     if unreached then
       -- A spy that the spec calls itself is not meant for the handlers.

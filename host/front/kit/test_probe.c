@@ -202,7 +202,7 @@ static void sandbox_returned(lua_State *L)
 static void sandbox_failed(struct script_probe *self, const char *message,
                            const char *trace)
 {
-    if (trace[0] != '\0' && !self->muted)
+    if (trace[0] != '\0')
         recent_add(&((struct test_probe *)self)->failures, message, trace);
 }
 

@@ -160,7 +160,7 @@ void test_trace_event(const struct test_host *host, const char *topic,
         /* A handler for "*" of another topic was not meant for this event. */
         if (!declaration_reads(&list[i], message->type) ||
             (topic != NULL && !reads_topic(&list[i], topic) &&
-             declaration_reads(&list[i], TEXT_LITERAL(""))))
+             declaration_reads(&list[i], DECLARATION_ANY_TYPE)))
             continue;
         add_reader(host, &list[i], topic, message);
         read = true;

@@ -212,9 +212,10 @@ dialect.only("sqlite", function()
 
     it("warns of specs that test nothing, and keeps their verdict", function()
       local cases = {
-        { 'assert.is_not.emitted(host, "Overdue")', "Overdue is an event of a stream; use assert.is_not.appended" },
+        { 'assert.is_not.emitted(host, "Overdue")', "Overdue is an event of a stream; use assert.appended" },
+        { 'assert.emitted(host, "Overdue", { count = 0 })', "this assert.emitted can never fail" },
         { 'assert.is_not.appended(host, "Seen")', "Seen is emitted, and belongs to no stream" },
-        { 'host:emit("Billed", {}) assert.is_not.appended(host, "Billed")', "use assert.is_not.emitted" },
+        { 'host:emit("Billed", {}) assert.is_not.appended(host, "Billed")', "use assert.emitted" },
         { 'assert.is_not.published(host, "mial")', "no publisher 'mial' is declared" },
         { 'assert.is_not.dispatched(host, "book", "B-1", "flag")', "'flag' is a command" },
         { 'assert.is_not.dispatched(host, "book", "B-1", "Overdeu")', "has no event Overdeu" },
