@@ -129,7 +129,7 @@ local function check_dispatch(lint, source, at)
   end
   local aggregate = name and lint.declared.aggregate[name]
   local command = aggregate and source.tokens[at + 3] == "," and literal_after(source, at + 4, source.ends[at + 1])
-  if command and not aggregate.command_functions[command] then
+  if aggregate and command and not aggregate.command_functions[command] then
     warn(lint, source.name, source.lines[at], 'the aggregate "%s" has no command "%s", so this dispatch will fail',
       name, command)
   end

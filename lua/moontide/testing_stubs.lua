@@ -1,4 +1,4 @@
---- Warns of a stub or spy on a module of the application. Handlers load their own copy of it, in the sandbox.
+--- Warns of stubs and spies on the application's modules. Handlers load their own copies, in the sandbox.
 local json = require("moontide").json
 local mocks = require "moontide.testing_mocks"
 local warnings = require "moontide.testing_warnings"
@@ -8,7 +8,7 @@ local stubs = {}
 -- The record outlives this module, which busted loads again for each spec file.
 local placed = warnings.spies
 
--- `stub` and `mock` also create their spies with spy.on.
+-- luassert also creates its stubs and mocks with spy.on.
 local found, spy = pcall(require, "luassert.spy")
 if found and not placed[spy] then
   local on = spy.on
@@ -44,7 +44,7 @@ local function check(loads)
     local unreached = name and path and loads(path)
     if unreached then
       -- A spy that the spec calls itself is not meant for the handlers.
-      warnings.add(entry.where, ("the stub or spy on %s.%s cannot reach a handler, which loads its own copy of the "
+      warnings.add(entry.where, ("stubs and spies on %s.%s cannot reach a handler, which loads its own copy of the "
         .. "module; use testing.mock_module"):format(name, tostring(entry.key)),
         function() return #entry.spy.calls == 0 end)
     end

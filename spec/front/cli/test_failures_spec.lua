@@ -226,7 +226,7 @@ dialect.only("sqlite", function()
         { MOCK:format "lib.fees" .. LEND, "the host was opened earlier" },
         { MOCK:format "handlers.lib.fees" .. REOPEN, "the scripts require that file as lib.fees" },
         { MOCK:format "lib.feez" .. REOPEN, "there is no such module" },
-        { 'local s = stub(require "lib.fees", "of") ' .. LEND .. "s:revert()", "lib.fees.of cannot reach a handler" },
+        { 'local m = mock(require "lib.fees", true) ' .. LEND .. "mock.revert(m)", "lib.fees.of cannot reach" },
         { 'local s = spy.on(require "lib.fees", "of") ' .. PROJECT .. "s:revert()", "lib.fees.of cannot reach" },
       }
       local bodies = {}
@@ -248,12 +248,12 @@ dialect.only("sqlite", function()
         MOCK:format "lib.fees" .. REOPEN .. LEND .. 'assert.equal(2, host:read("loans", "B-1").fee)',
         MOCK:format "lib.fees" .. PROJECT,
         MOCK:format "lib.never",
-        [[local fees = { of = function() end } testing.mock_module("lib.fees", fees) stub(fees, "of", 3) ]] .. REOPEN
-          .. LEND .. 'assert.equal(3, host:read("loans", "B-1").fee)',
-        'local s = stub(require "lib.fees", "of") s:revert() ' .. LEND,
+        [[local fees = { of = function() end } testing.mock_module("lib.fees", fees)
+          mock(fees, true).of.returns(3) ]] .. REOPEN .. LEND .. 'assert.equal(3, host:read("loans", "B-1").fee)',
+        'local m = mock(require "lib.fees", true) mock.revert(m) ' .. LEND,
         'local fees = require "lib.fees" local s = spy.on(fees, "of") ' .. LEND .. "fees.of() s:revert()",
-        'local s = stub(require "spec.helper", "of") ' .. LEND .. PROJECT .. "s:revert()",
-        'local s = stub(io, "write") ' .. LEND .. "s:revert()",
+        'local m = mock(require "spec.helper", true) ' .. LEND .. PROJECT .. "mock.revert(m)",
+        'local s = spy.on(io, "write") ' .. LEND .. "s:revert()",
       })
     end)
 
