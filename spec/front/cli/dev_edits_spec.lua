@@ -121,7 +121,7 @@ dialect.each(function(database)
       app:ok("new", "shop")
       shell "rmdir handlers && mv shop/* . && printf '*\\n!*/\\n!*.lua\\n!*.sql\\n' > .gitignore"
       dev = start(app, "--database", app.db.url, "--seed", "events.ndjson")
-      local effects, history = 0, app:read("events.ndjson"):gsub('"type"', '"revision":0,%0')
+      local effects, history = 0, app:read "events.ndjson"
       for i, edit in ipairs(EDITS) do
         local out = i .. ":" .. dev:save(function() apply(edit) end)
         assert.matches(edit[1], out, 1, true)
