@@ -5,6 +5,7 @@
 #include "front/kit/trace_text.h"
 #include "model/effect/effect_note.h"
 #include "model/http/journal.h"
+#include "model/saga/saga_round.h"
 #include "model/sql/handler_sql.h"
 #include "script/call/handler_call.h"
 #include "script/call/handler_code.h"
@@ -179,6 +180,11 @@ static struct traced prepare(void *code, const struct handler_call *call,
     return t;
 }
 
+static bool is_call(const struct traced *t)
+{
+    return t->call->declaration->delivery.saga != NULL;
+}
+
 static void open_block(const struct traced *t, enum action action,
                        bool on_commit)
 {
@@ -189,12 +195,21 @@ static void open_block(const struct traced *t, enum action action,
     if (action == ACTION_BEGIN &&
         !uuid_equal(&t->message->id, &call->message->id))
         return;
-    if (t->deadline)
+    if (is_call(t)) {
+        buffer_printf(&title, "call %s " TEXT_FORMAT, call->declaration->name,
+                      TEXT_ARGS(t->message->key));
+        trace_text_payload(t->place.secrets, t->message->payload, &title);
+    } else if (t->deadline &&
+               text_equal(t->message->type, TEXT_LITERAL(SAGA_ROUND_CALL))) {
+        buffer_printf(&title, "outcome of a call of " TEXT_FORMAT,
+                      TEXT_ARGS(call->key));
+    } else if (t->deadline) {
         buffer_printf(&title, "deadline " TEXT_FORMAT " " TEXT_FORMAT,
                       TEXT_ARGS(t->message->type), TEXT_ARGS(call->key));
-    else
+    } else {
         trace_text_event(t->place.secrets, call->declaration->source,
                          t->message, &title);
+    }
     act(&t->place, action, (struct trace_line){.text = title.data}, on_commit);
     buffer_free(&title);
 }
@@ -205,7 +220,8 @@ static void name_subject(struct traced *t)
     const struct declaration *d = call->declaration;
 
     buffer_clear(&t->subject);
-    buffer_printf(&t->subject, "%s %s", declaration_consumer_type(d), d->name);
+    buffer_printf(&t->subject, "%s %s",
+                  is_call(t) ? "call" : declaration_consumer_type(d), d->name);
     if (call->key.data != NULL &&
         (d->kind == DECLARATION_PROJECTION || d->kind == DECLARATION_SAGA))
         buffer_printf(&t->subject, " " TEXT_FORMAT, TEXT_ARGS(call->key));
@@ -362,8 +378,18 @@ static enum status apply(void *code, const struct handler_call *call,
                          struct failure *failure, struct diag *diag)
 {
     struct traced t = begin(code, call, false);
+    const enum status status = handler_call_ops.apply(code, call, failure,
+                                                      diag);
 
-    return end(&t, handler_call_ops.apply(code, call, failure, diag), failure);
+    if (t.shown && status == STATUS_OK && is_call(&t)) {
+        const struct effects_answer *answer = effects_scope(call->effects)
+                                                  ->answer;
+
+        buffer_append_string(&t.details,
+                             answer->rejected ? "rejected" : "returned");
+        trace_text_payload(t.place.secrets, answer->json, &t.details);
+    }
+    return end(&t, status, failure);
 }
 
 static enum status run_saga(void *code, const struct handler_call *call,

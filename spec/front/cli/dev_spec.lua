@@ -120,6 +120,26 @@ dialect.only("sqlite", function(database)
       dev:stop()
     end)
 
+    it("shows calls with their outcomes, and discards the sagas that await an edited one", function()
+      declare [[moontide.saga "order" { id = function(e) return e.key end, starts = { "thing.Happened" }, steps = {
+        { name = "pay", timeout = "1h", compensate = false, call = function(message)
+          return message.saga_id == "no" and moontide.reject "declined" or { charge = 7 } end },
+        { name = "ship", timeout = "1h", pivot = true, call = function() return moontide.snooze "30m" end } },
+        on_end = function() end }]]
+      dev = start(app)
+      append { aggregate_id = "no" }
+      assert.matches('call order:pay no {"saga_id":"no"}\n.*call order:pay: rejected "declined"',
+        dev:await "saga order no: Cancelled")
+      append { aggregate_id = "A" }
+      assert.matches('returned {"charge":7}.*outcome of a call of A\n  saga order A: starts step ship',
+        dev:await "A: starts step ship")
+      assert.not_matches("discarded", edit("30m", "20m"))
+      assert.matches("discarded 1 saga of order.*discarded 1 job of order:ship", edit('"ship"', '"send"'))
+      append { aggregate_id = "B" }
+      dev:await "call order:send B"
+      dev:stop()
+    end)
+
     it("quotes the line of an error, and continues after its correction", function()
       declare(listener 'ctx:emit("Done", event.payload.a.b)')
       dev = start(app)

@@ -172,8 +172,6 @@ static enum status handle_finding(struct dev_change *change,
         dev_screen_say(change->screen, DEV_PLAIN, "%s %s %s",
                        f->change == CHANGE_CODE ? "updated" : "renamed",
                        declaration_consumer_type(d), d->name);
-    if (f->change == CHANGE_REMOVED && f->name != NULL)
-        return dev_stranded_jobs(change, f->name, diag);
     /* Only a reload could compare the old ids with the new ones. */
     if (f->change == CHANGE_SAGA_IDS && d != NULL)
         return dev_stranded_sagas(change, d, plan, f->change, diag);
@@ -299,6 +297,11 @@ enum status dev_prepare(struct dev_change *change, struct diag *diag)
         status = handle_finding(change, &plan, &plan.findings[i], diag);
     if (status == STATUS_OK && !plan_is_deployable(&plan))
         status = unblock_all(change, diag);
+    /* The job of a call can only be deleted after its saga. */
+    for (size_t i = 0; status == STATUS_OK && i < plan.count; i++)
+        if (plan.findings[i].change == CHANGE_REMOVED &&
+            plan.findings[i].name != NULL)
+            status = dev_stranded_jobs(change, plan.findings[i].name, diag);
     if (status == STATUS_OK)
         dev_advice_print(change, &plan);
     plan_free(&plan);
