@@ -109,6 +109,15 @@ dialect.servers(function(database)
         second:close()]]
     end)
 
+    it("are passed on after a spec has filled a large table", function()
+      passes [[
+        local first, events = visit(), {}
+        for i = 1, 2000 do events[i] = moontide.event("Left", {}) end
+        first:append("member", "M-2", events)
+        first:close()
+        assert.equal(first.database, visit().database)]]
+    end)
+
     it("are separate for live hosts, even if an earlier host is closed twice", function()
       passes [[
         local first = visit()
