@@ -32,6 +32,7 @@ PLAIN: tuple[dict[str, Any], ...] = (
     {"lines": [{"item": "tea", "count": 1}, {"item": "saffron", "count": 1}]})
 LINES = [{"item": item, "count": 1} for item in ("tea", "cups", "kettle")]
 REFUSED = 1  # the exit status of a refused request
+REASONS = {"compensated timeout": "no answer", "compensated cancellation": "cancelled by"}
 EXTRA_ROUNDS = 12  # for the faults that have always missed
 
 Rule = Callable[[str, bool, str], None]
@@ -127,6 +128,9 @@ class Campaign:
         self.hits[fault.__name__] += bool(holder and fault(*holder))
         services.gate.set()
         wait_until(lambda: self.active() < len(FATES) // 3, "most orders end")
+        for name, reason in REASONS.items():
+            self.hits[name] = self.count("FROM SAGA_STEPS WHERE state = 'COMPENSATED'"
+                                         f" AND failure_reason LIKE '%{reason}%'")
 
     def retry_fresh(self, order: str) -> None:
         """The awaited call has acted, so a new one would act twice."""
@@ -140,13 +144,14 @@ class Campaign:
 
     def disturb(self, rule: Rule, count: int) -> None:
         faults = [self.kill_host, self.kill_worker_near_commit, self.stop_past_lease]
-        self.hits.update(dict.fromkeys(["refused fresh retry", *(f.__name__ for f in faults)], 0))
+        self.hits["refused fresh retry"] = 0
+        self.hits.update({fault.__name__: 0 for fault in faults})
         schedule = (faults * count)[:count]
         self.chance.shuffle(schedule)
         for number, fault in enumerate(schedule + faults * (EXTRA_ROUNDS // len(faults))):
             if number < count or self.missed():
                 self.play(fault)
-        rule(f"each of {len(FATES)} faults of a service and each fault of a host happened",
+        rule(f"each of {len(FATES)} faults of a service, and each other kind, happened",
              not self.missed(), ", ".join(self.missed()) or ", ".join(
                  [f"{len(self.services.met)} at services",
                   *(f"{n} {name}" for name, n in self.hits.items())]))
@@ -160,11 +165,6 @@ class Campaign:
         self.host.run("run", "--until-idle")
         for request in self.services.late:
             self.services.books.create(*request)
-        reasons = {name: self.count(f"FROM SAGA_STEPS WHERE state = 'COMPENSATED'"
-                                    f" AND failure_reason LIKE '%{text}%'")
-                   for name, text in (("timed out", "no answer"), ("cancelled", "cancelled by"))}
-        rule("calls were compensated after timeouts and cancellations", all(reasons.values()),
-             ", ".join(f"{n} {name}" for name, n in reasons.items()))
         rule("hosts exit only on request, with status 0", self.codes == [0, 0], str(self.codes))
 
     def reported(self) -> set[str]:
