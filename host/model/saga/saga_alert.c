@@ -83,8 +83,8 @@ static void log_step(const struct saga_batch *b, const struct saga_slot *slot,
         break;
     case SAGA_STEPS_UNKNOWN:
         log_write(b->options.log, LOG_ERROR, &about,
-                  "saga '%.*s' has failed, but an earlier message of its pivot "
-                  "'%.*s' may have run: ask the receiver, and then run "
+                  "saga '%.*s' cannot undo an earlier message of step '%.*s', "
+                  "which may have run: ask the receiver, and then run "
                   "`moontide sagas resolve`",
                   TEXT_ARGS(saga), TEXT_ARGS(step));
         break;

@@ -13,6 +13,8 @@ static const struct wording {
     {"late_pivot", "has succeeded after the saga failed", "undo it manually"},
     {"unknown_pivot", "may have run although the saga failed",
      "ask its receiver, and undo a success manually"},
+    {"unknown_call", "may have run twice, because its call was replaced",
+     "ask its service, and undo the replaced call manually"},
     {SAGA_PROBLEM_LATE_REMOVED, "has succeeded after it was removed",
      "undo it manually (or restore the step, and retry the reply's dead "
      "letter)"},

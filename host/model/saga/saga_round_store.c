@@ -20,6 +20,7 @@ static const char *const PROBLEMS[] = {
     [SAGA_ROUND_SECOND_SUCCESS] = "second_success",
     [SAGA_ROUND_LATE_PIVOT] = "late_pivot",
     [SAGA_ROUND_UNKNOWN_PIVOT] = "unknown_pivot",
+    [SAGA_ROUND_UNKNOWN_CALL] = "unknown_call",
     [SAGA_ROUND_LATE_REMOVED] = "late_removed",
 };
 

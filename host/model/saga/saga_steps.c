@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "model/cause.h"
+#include "model/saga/saga_doubt.h"
 #include "model/saga/saga_match.h"
 #include "model/saga/saga_round.h"
 #include "model/saga/saga_rows.h"
@@ -67,6 +68,16 @@ static void add_alert(struct saga_steps *steps, struct saga_steps_turn *turn,
         .row = (size_t)(row - steps->rows),
         .alarm = alarm,
     };
+}
+
+static void review_doubts(struct saga_steps *steps,
+                          struct saga_steps_turn *turn)
+{
+    const bool ended = steps->ended || turn->end != SAGA_STEPS_GOES_ON;
+
+    for (size_t i = 0; i < steps->nrows; i++)
+        if (saga_doubt_review(steps, &steps->rows[i], ended))
+            add_alert(steps, turn, &steps->rows[i], SAGA_STEPS_UNKNOWN);
 }
 
 /* Sets the deadline for the reply. After a resend, the wait is the longer of
@@ -146,6 +157,7 @@ static void go_on(struct saga_steps *steps, struct saga_steps_turn *turn,
             return;
     }
     turn->end = SAGA_STEPS_COMPLETED;
+    review_doubts(steps, turn);
 }
 
 void saga_steps_chosen(struct saga_steps *steps, bool runs,
@@ -156,17 +168,6 @@ void saga_steps_chosen(struct saga_steps *steps, bool runs,
         go_on(steps, turn, turn->asked + 1);
 }
 
-/* Whether a replaced or rejected command may have run, and no later round
- * accounts for it. */
-static bool is_in_doubt(const struct saga_steps *steps,
-                        const struct saga_step_row *row)
-{
-    return (row->state == SAGA_STEP_REPLACED ||
-            row->state == SAGA_STEP_FAILED) &&
-           !row->has_compensation_id && saga_round_may_have_run(steps, row) &&
-           saga_rows_newest_of(steps, row->step, &row->command_id) == row;
-}
-
 static bool is_to_be_undone(const struct saga_steps *steps,
                             const struct saga_step_row *row)
 {
@@ -174,7 +175,7 @@ static bool is_to_be_undone(const struct saga_steps *steps,
         return false;
     if (row->state == SAGA_STEP_TIMED_OUT)
         return !saga_round_is_void(steps, row);
-    return row->state == SAGA_STEP_SUCCEEDED || is_in_doubt(steps, row);
+    return row->state == SAGA_STEP_SUCCEEDED || saga_doubt_has(steps, row);
 }
 
 /* Adds a round for the command of `before`. Its compensation then has an id
@@ -224,31 +225,6 @@ void saga_steps_release(struct saga_steps *steps, struct saga_steps_turn *turn)
     *turn = (struct saga_steps_turn){.taken = false};
     if (saga_rows_is_held(row) && !saga_round_is_busy(steps, row))
         release(steps, turn, row);
-}
-
-/* Nothing can undo the pivot of a failed saga, so a person must look at each of
- * its commands that may have run. A rejection also answers the snoozes before
- * it. */
-static void review_pivot(struct saga_steps *steps, struct saga_steps_turn *turn)
-{
-    if (saga_steps_course(steps) != SAGA_STEPS_GIVEN_UP)
-        return;
-    for (size_t i = 0; i < steps->nrows; i++) {
-        const struct saga_step_row *row = &steps->rows[i];
-        const struct saga_round *round = saga_round_find(steps,
-                                                         &row->command_id);
-
-        if (round == NULL || row->step == SAGA_STEP_GONE ||
-            !saga_rows_rule(steps, row)->pivot)
-            continue;
-        if (!is_in_doubt(steps, row) || (row->state == SAGA_STEP_FAILED &&
-                                         round->unanswered <= round->snoozed)) {
-            saga_round_settle(steps, row, SAGA_ROUND_UNKNOWN_PIVOT);
-        } else if (round->problem == SAGA_ROUND_NO_PROBLEM) {
-            saga_round_raise(steps, row, SAGA_ROUND_UNKNOWN_PIVOT);
-            add_alert(steps, turn, row, SAGA_STEPS_UNKNOWN);
-        }
-    }
 }
 
 /* Sends the next compensation, latest step first, unless one is pending. Ends
@@ -498,7 +474,7 @@ static void take_answer(struct saga_steps *steps, struct saga_steps_turn *turn,
         undone(steps, turn, match.row);
     else
         refuse_undoing(steps, turn, match.row, reason);
-    review_pivot(steps, turn);
+    review_doubts(steps, turn);
 }
 
 void saga_steps_reply(struct saga_steps *steps,
@@ -570,7 +546,7 @@ bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
     if (!retriable)
         *turn = (struct saga_steps_turn){.taken = false};
     decline(steps, turn, row, rejection);
-    review_pivot(steps, turn);
+    review_doubts(steps, turn);
     return !retriable;
 }
 

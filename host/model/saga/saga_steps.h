@@ -137,7 +137,7 @@ enum saga_steps_alarm {
     SAGA_STEPS_BEYOND,   /* the pivot succeeded after compensation */
     SAGA_STEPS_REJECTED, /* a compensation was rejected; retried */
     SAGA_STEPS_TWICE,    /* a command and its replacement both succeeded */
-    SAGA_STEPS_UNKNOWN,  /* the saga has failed, but its pivot may have run */
+    SAGA_STEPS_UNKNOWN,  /* a command may have run, and nothing undoes it */
 };
 
 struct saga_steps_alert {

@@ -247,6 +247,16 @@ dialect.each(function(database)
         { order.requests[4].json.undoes, order.requests[4].json.results })
     end)
 
+    it("reports a replaced call that may have run when the saga completes", function()
+      order:answer("pay", 504, 200)
+      order:give "Placed"
+      order:order("retry", { fresh = true, force = true })
+      local shown = order:call "show"
+      assert.same({ "completed", "pay unknown_call" }, { shown.outcome, order:problems() })
+      assert.equal(order.requests[1].key, shown.problems[1].command_id)
+      assert.matches("may have run twice", table.concat(rig.host:call("status").problems))
+    end)
+
     it("replaces a call that has not run, without force or a compensation", function()
       pause "order:pay"
       order:answer("pay", 402)

@@ -1,6 +1,7 @@
 #include "front/cli/develop/types_file.h"
 
 #include "base/path.h"
+#include "driver/db/url.h"
 #include "front/features.h"
 
 #include <errno.h>
@@ -59,7 +60,7 @@ enum status types_file_create(const char *folder, struct diag *diag)
 {
     /* The environment may describe another application. */
     static const char *const ignored[] = {"database", "scripts", NULL};
-    struct settings_source source = {.database = "sqlite::memory:",
+    struct settings_source source = {.database = DB_URL_TEMPORARY,
                                      .ignored = ignored};
     struct buffer config = BUFFER_EMPTY;
     struct settings settings;

@@ -139,7 +139,13 @@ end
 
 ---@param place integer
 function forward(place)
-  if saga.steps[place] then build(saga.steps[place]) else finish "Completed" end
+  if saga.steps[place] then return build(saga.steps[place]) end
+  for _, command in ipairs(saga.messages) do
+    if command.kind == "call" and not command.succeeded and may_have_run(command) then
+      command.problem = "unknown_call"
+    end
+  end
+  finish "Completed"
 end
 
 function backward()
@@ -191,7 +197,7 @@ function succeed(message, result)
   elseif message.undoes then
     return
   elseif not saga.failed then
-    message.problem = "second_success"
+    message.problem, message.resolved = "second_success", false
   elseif step.role == "pivot" then
     message.problem, message.resolved = "late_pivot", false
   elseif step.back then
