@@ -3,6 +3,7 @@
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "driver/net/http_client.h"
+#include "feature/jobs/job_calls.h"
 #include "feature/jobs/job_claim.h"
 #include "feature/jobs/job_lane.h"
 #include "feature/jobs/job_upkeep.h"
@@ -46,12 +47,16 @@ static void add_listener(struct host_jobs *jobs, const struct declaration *d)
 {
     struct host *host = jobs->host;
     struct application *app = host->app;
+    size_t count;
+    const struct declaration *consumers = script_declarations(app->script,
+                                                              &count);
     const struct job_lane_options options = {
         .listener = {d, script_handler(app->script), app->db,
                      declared_consumer_effects(app),
                      app->settings->limit_time_us},
         .lease_us = app->settings->lease_duration_us,
         .batch = app->settings->batch,
+        .expires = job_calls_expire(d, consumers, count),
         .in_kit = app->stand_in != NULL,
         .log = &app->log,
         .tracer = app->telemetry.tracer,

@@ -5,6 +5,7 @@
 #include "model/cause.h"
 #include "model/saga/saga_deadline.h"
 #include "model/saga/saga_round_store.h"
+#include "model/saga/saga_rows.h"
 #include "sql_statements.h"
 
 bool job_calls_has(const struct job *job)
@@ -41,7 +42,9 @@ static enum status take_call(void *arg, struct db_rows *row, struct diag *diag)
     call = &l->calls[place];
     call->message.payload = arena_copy(l->arena, db_get_text(row, 3));
     call->message.metadata = arena_copy(l->arena, db_get_text(row, 4));
-    call->open = db_get_int64(row, 1) > 0 && db_get_int64(row, 2) > 0;
+    call->open = !db_is_null(row, 1) && db_get_int64(row, 2) > 0;
+    call->timeout_at = call->open ? db_get_timestamp(row, 1) : 0;
+    call->cancelled = db_get_int64(row, 9) > 0;
     if (!db_is_null(row, 5)) {
         call->undoes = db_get_uuid(row, 5);
         call->answer.call_id = &call->undoes;
@@ -100,6 +103,29 @@ enum status job_calls_events(const struct typed_env *env,
         if (calls[i].message.payload.data == NULL)
             (*events)[i].error = "its saga no longer needs the message";
     }
+    return status;
+}
+
+bool job_calls_expire(const struct declaration *listener,
+                      const struct declaration *consumers, size_t count)
+{
+    for (const struct declaration *d = consumers; d < consumers + count; d++)
+        for (size_t i = 0; i < d->nsteps; i++)
+            if (text_equal(d->steps[i].forward.listener,
+                           text_of(listener->name)))
+                return !saga_rows_is_pivotal(&d->steps[i]);
+    return false;
+}
+
+enum status job_calls_screen(const struct typed_env *env, struct jobs *window,
+                             int64_t now, struct diag *diag)
+{
+    struct job_call *calls;
+    const enum status status = job_calls_load(env, window, &calls, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < window->count; i++)
+        if (calls[i].open && (calls[i].cancelled || calls[i].timeout_at <= now))
+            job_set(&window->items[i], JOB_DELAYED, now + SAGA_STEPS_RETRY_US);
     return status;
 }
 

@@ -14,6 +14,8 @@
 struct job_call {
     struct message message; /* without a payload if the saga has dropped it */
     bool open;              /* its step waits for it, so an attempt may start */
+    int64_t timeout_at;     /* if it is open */
+    bool cancelled; /* the saga has yet to carry out an operator's order */
     struct uuid undoes, instance;
     const char *saga_type;
     int partition;
@@ -32,6 +34,16 @@ enum status job_calls_events(const struct typed_env *env,
                              const struct jobs *jobs,
                              struct typed_event **events,
                              struct diag *diag) MUST_CHECK;
+
+/** Whether the listener runs the call of a step before the pivot, which a
+ * timeout or a cancellation ends. */
+bool job_calls_expire(const struct declaration *listener,
+                      const struct declaration *consumers, size_t count);
+
+/** Delays the pending jobs whose step is about to stop waiting, so that none
+ * starts merely because its saga is behind. */
+enum status job_calls_screen(const struct typed_env *env, struct jobs *window,
+                             int64_t now, struct diag *diag) MUST_CHECK;
 
 enum job_calls_fact {
     JOB_CALLS_CLAIMED,

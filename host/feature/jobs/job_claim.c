@@ -223,6 +223,17 @@ static bool only_starts(const struct jobs *changed)
     return starts;
 }
 
+static enum status count_claimed(const struct typed_env *env,
+                                 const struct jobs *changed, struct diag *diag)
+{
+    struct jobs claimed = {.count = 0};
+
+    for (size_t i = 0; i < changed->count; i++)
+        if (changed->items[i].status == JOB_RUNNING)
+            job_add(&claimed, &changed->items[i], env->arena);
+    return job_calls_count(env, JOB_CALLS_CLAIMED, &claimed, diag);
+}
+
 enum status job_claim(const struct typed_env *env, struct job_claim *claim,
                       struct diag *diag)
 {
@@ -235,12 +246,14 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
         status = adopt_former(env, d, diag);
     if (status == STATUS_OK)
         status = take_window(env, claim, &window, &now, diag);
+    if (status == STATUS_OK && claim->expires)
+        status = job_calls_screen(env, &window, now, diag);
     if (status == STATUS_OK) {
         choose(env, claim, &window, now);
         status = job_claim_write(env, d, JOB_UPDATE, &claim->changed, diag);
     }
     if (status == STATUS_OK && d->delivery.saga != NULL)
-        status = job_calls_count(env, JOB_CALLS_CLAIMED, &claim->changed, diag);
+        status = count_claimed(env, &claim->changed, diag);
     if (status == STATUS_OK && d->delivery.interval_us > 0 &&
         !claim->superseded)
         status = job_store_set_rate(env, d->name, claim->rate_at, diag);

@@ -16,6 +16,7 @@ struct job_claim {
     int64_t lease_us;
     int64_t limit;
     bool chains;
+    bool expires; /* see job_calls_expire */
     /* Results of the claim, allocated in env->arena. */
     struct jobs changed; /* the jobs with status running are the claimed ones */
     int64_t rate_at; /* earliest time at which the rate limit allows the next

@@ -324,6 +324,7 @@ static enum status claim_jobs(struct job_lane *lane, enum job_status from,
         .listener = lane->declaration,
         .lease_us = lane->options.lease_us,
         .chains = !lane->failed,
+        .expires = lane->options.expires,
         .limit = least(
             lane->limit,
             batch > 0 ? batch : least(lane->options.batch, SIZE(JOB_BATCH)))};

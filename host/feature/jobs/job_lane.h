@@ -18,7 +18,8 @@ struct job_lane_options {
     struct listener_options listener;
     int64_t lease_us;
     int64_t batch;
-    bool in_kit; /* a spec moves the clock, so no outage precedes the start */
+    bool expires; /* see job_calls_expire */
+    bool in_kit;  /* a spec moves the clock, so no outage precedes the start */
     const struct log *log;
     struct tracer *tracer;     /* may be NULL */
     struct attempt_slot *slot; /* may be NULL */

@@ -97,7 +97,8 @@ static enum status retry_page(void *arg, const struct typed_env *env,
 
         if ((from == JOB_FAILED || from == JOB_DELAYED ||
              from == JOB_SCHEDULED ||
-             (from == JOB_DONE && op->filter.status != NULL)) &&
+             (from == JOB_DONE && op->filter.status != NULL &&
+              !job_calls_has(&jobs->items[i]))) &&
             takes(env, op, &jobs->items[i]))
             restart(job_add(&retried, &jobs->items[i], env->arena), op->now);
     }

@@ -528,6 +528,17 @@ static enum status take_before_timeout(struct flow *f, struct failure *failure,
     return keep_waiting(f, diag);
 }
 
+static bool is_answered(const struct saga_steps *steps,
+                        const struct saga_step_row *row)
+{
+    const struct saga_round *round = row != NULL
+                                         ? saga_round_find(
+                                               steps, saga_step_message_id(row))
+                                         : NULL;
+
+    return round != NULL && round->state == SAGA_ROUND_ANSWERED;
+}
+
 bool saga_flow_owns(struct text name)
 {
     return text_equal(name, TEXT_LITERAL(SAGA_FLOW_DEADLINE)) ||
@@ -574,6 +585,8 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
         return take_outcomes(&f, failure, diag);
     }
     f.hurries = orders(&f, order, "retry");
+    if (f.hurries && is_answered(f.steps, row))
+        return take_before_timeout(&f, failure, diag);
     if (f.hurries)
         saga_steps_retry(f.steps, &f.turn);
     else if (confirms)

@@ -75,7 +75,6 @@ static enum status publish(const struct saga_send *s,
     return effects_publish(s->batch->effects, &outgoing, diag);
 }
 
-/* A message that was first sent to a publisher may have run. */
 static enum status add_call(const struct saga_send *s,
                             struct saga_round **round, struct diag *diag)
 {
@@ -86,13 +85,13 @@ static enum status add_call(const struct saga_send *s,
         return diag_set(diag, STATUS_LIMIT,
                         "payload has %zu bytes; limits.payload allows %" PRId64,
                         s->message.len, limit);
-    if (s->message.data == NULL)
+    /* The service may not know the message's id as an idempotency key. */
+    if (s->what.again)
         return diag_set(diag, STATUS_INVALID,
-                        "its stored call is missing; use `moontide sagas retry "
-                        "--fresh --force`");
+                        "it was not first sent as a call; restore the step, or "
+                        "use `moontide sagas confirm` or `retry --fresh`");
     *round = saga_round_put(s->slot->steps, row->name,
                             saga_step_message_id(row));
-    (*round)->unanswered = s->what.again;
     (*round)->compensates = s->what.compensation;
     (*round)->undoes = row->command_id;
     (*round)->message = s->message;

@@ -112,6 +112,32 @@ dialect.each(function(database)
       end
     end)
 
+    it("starts no attempt while its saga has yet to take a timeout or an operator's cancellation", function()
+      for _, stop in ipairs { function() rig.host:advance "61m" end, function() order:call "cancel" end } do
+        rig:close()
+        start()
+        pause "order:pay"
+        order:give "Placed"
+        rig.host:pause "order"
+        stop()
+        resume "order:pay"
+        order:wait "5s"
+        rig.host:resume "order"
+        rig:run()
+        assert.same({ "pay TIMED_OUT", "", 0 }, { order:states(), order:paths(), unfinished() })
+      end
+    end)
+
+    it("takes a stored outcome for an operator's retry, after the next step has failed", function()
+      order:deploy { version = "saga.results.pay and error(moontide.permanent 'bug')" }
+      order:give "Placed"
+      assert.equal("pay SENT", order:states())
+      order:deploy {}
+      order:order "retry"
+      assert.same({ "pay ship mail", "completed" }, { order:paths(), order:call("show").outcome })
+      assert.equal(0, rig.host:call("jobs.retry", { status = "done", all = true }).changed)
+    end)
+
     it("compensates a call whose attempt was refunded", function()
       order:answer("pay", 202)
       order:give "Placed"

@@ -115,7 +115,8 @@ static void roll_back(struct node *first, struct node *second)
     /* A host that is only cut off returns, and must be rolled back again. */
     if (second->nworkers == 0) {
         trace_count("newer host cut off");
-        observer_record("DELETE FROM promises WHERE consumer = 'reserved'");
+        observer_record("DELETE FROM promises WHERE consumer = 'reserved';"
+                        "INSERT INTO faults VALUES ('freeze')");
         task_freeze_process(second->workers[0]->process,
                             2 * PLAN_LEASE_US +
                                 chance_below(2 * PLAN_LEASE_US));

@@ -80,6 +80,8 @@ enum status plan_database_tables(struct plan *plan, struct diag *diag)
     if (missing && (found.absent & TABLE_BIT(TABLE_INBOX)) != 0)
         diag_wrap(diag, "inbox \"%s\"",
                   script_inboxes(plan->script)->items[0].name);
+    if (missing && (found.absent & TABLE_BIT(TABLE_SAGA_ROUNDS)) != 0)
+        diag_wrap(diag, "a saga has a step with `call`");
     add_grants(plan, &found, missing ? diag->message : NULL);
     buffer_free(&found.required);
     buffer_free(&found.optional);
