@@ -182,9 +182,10 @@ describe("the monitoring example", function()
       inbox_unavailable = "0+0", inbox_dead_letters = "0+0", deadline_overdue = "0+0", deadline_dead_letters = "0+0",
       worker_restarts_total = "9+0", jobs_failed = "0+0", jobs_blocked = "0+0", tables_locked = "0+0",
       ['jobs_pending{listener="mail"}'] = "3+0", ['events_handled_total{consumer="mail"}'] = "0+5",
+      sagas_unresolved = "0+0",
     }
     local cases = {
-      TableLocked = { tables_locked = "1+0" },
+      TableLocked = { tables_locked = "1+0" }, SagaUnresolved = { sagas_unresolved = "1+0" },
       Down = { up = "0+0" }, ConsumerHalted = { ['consumer_status{status="halted"}'] = "1+0" },
       ConsumerStalled = { consumer_stalled = "1+0" }, ConsumerLagging = { consumer_lag_seconds = "90+0" },
       DeadLetters = { dead_letters = "1+0" }, HighWaterMarkBlocked = { high_water_position = "0+0" },
