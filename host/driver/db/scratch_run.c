@@ -123,9 +123,6 @@ static enum status find_extensions(struct scratch_run *run, struct diag *diag)
 
     for (size_t i = 0; status == STATUS_OK && i < run->rows.count; i++)
         buffer_printf(&run->path, ",%s", run->rows.items[i].text);
-    if (status != STATUS_OK || run->path.len == 0)
-        return status;
-    status = create(run, PLACEHOLDERS, diag);
     if (status != STATUS_OK || scratch_run_hide(run, diag) == STATUS_OK)
         return status;
     buffer_clear(&run->path);

@@ -378,6 +378,121 @@ dialect.only("postgres", function(database)
         assert.equal(1, #host:query "SELECT * FROM public.people")]]
     end)
 
+    describe("and DDL", function()
+      local CATALOG = [[SELECT string_agg(concat(i.identity, obj_description(objid)), ', ' ORDER BY i.identity)
+        FROM pg_depend, pg_identify_object(classid, objid, 0) AS i
+        WHERE refclassid = 'pg_namespace'::regclass AND refobjid = 'public'::regnamespace]]
+
+      -- The role of the specs owns the application's objects, so no privilege protects them.
+      before_each(function()
+        app.db:execute(([[GRANT CREATE ON SCHEMA public TO %s; SET ROLE %s;
+          CREATE COLLATION cc FROM "C"; CREATE TYPE size AS ENUM ('s');
+          CREATE TEXT SEARCH CONFIGURATION tc (COPY = english);
+          CREATE OPERATOR === (leftarg = int, rightarg = int, function = int4eq);
+          CREATE TABLE customers (name text COLLATE cc, size size); INSERT INTO customers VALUES ('Ada', 's');
+          CREATE INDEX by_name ON customers (name); CREATE STATISTICS st ON name, size FROM customers;
+          RESET ROLE]]):format(app.db.database, app.db.database))
+      end)
+
+      local function changes_nothing(body)
+        local before = app.db:value(CATALOG)
+        passes(body)
+        assert.equal(before, app.db:value(CATALOG))
+        assert.equal("(Ada,s)", app.db:value "SELECT customers::text FROM customers")
+      end
+
+      it("find no object of the application to drop, alter or comment on", function()
+        changes_nothing [[
+          local host = visit()
+          for _, sql in ipairs {
+            "DROP COLLATION IF EXISTS cc CASCADE", "; /* first */ drop text search configuration if exists tc",
+            "DROP OPERATOR IF EXISTS === (int, int)", "DROP STATISTICS IF EXISTS st", "DROP TABLE IF EXISTS customers",
+            "DROP INDEX CONCURRENTLY IF EXISTS by_name", "ALTER INDEX IF EXISTS by_name RENAME TO other",
+            "ALTER TABLE IF EXISTS customers ADD COLUMN n int",
+            "BEGIN", "DROP TYPE IF EXISTS size CASCADE", "DROP TYPE IF EXISTS size CASCADE", "COMMIT",
+            "DO 'BEGIN EXECUTE ''DROP '' || ''COLLATION IF EXISTS cc CASCADE''; END'",
+            "DO E'BEGIN\\nDROP STATISTICS IF EXISTS st; END'",
+            "DO $$ BEGIN COMMIT; IF true THEN DROP COLLATION IF EXISTS cc CASCADE; END IF; END $$",
+            "CREATE PROCEDURE run(q text) LANGUAGE plpgsql AS 'BEGIN EXECUTE q; END'",
+            "CALL run('DROP COLLATION IF EXISTS cc CASCADE')",
+            "CREATE PROCEDURE tidy(c citext) LANGUAGE sql AS 'DROP COLLATION IF EXISTS cc CASCADE'; -- last",
+            "CALL tidy('a')",
+          } do host:query(sql) end
+          for _, sql in ipairs {
+            "DO $$ BEGIN DROP TYPE IF EXISTS customers; DELETE FROM customers; END $$",
+            "ALTER COLLATION cc RENAME TO other", "COMMENT ON COLLATION cc IS 'x'", "ALTER TYPE size RENAME TO other",
+            "ALTER FUNCTION purge(text) RENAME TO other",
+          } do assert.matches("does not exist", fails(host, sql)) end
+          fails(host, "ALTER TABLE customers RENAME TO other")
+          host:query "SELECT 'a'::citext"
+          host:query "BEGIN"
+          fails(host, "DROP TABLE customers")
+          host:query "ROLLBACK"
+          host:query "SELECT 'a'::citext"]]
+      end)
+
+      it("find none from a tables file, or from a routine that a handler calls", function()
+        app:write("door.sql", database.translate(DOOR) .. [[
+          CREATE OR REPLACE FUNCTION tidy() RETURNS trigger LANGUAGE plpgsql
+          SET search_path FROM CURRENT AS $body$ BEGIN
+            DROP TABLE IF EXISTS customers; DROP COLLATION IF EXISTS cc CASCADE; RETURN NULL;
+          END $body$;
+          CREATE TRIGGER tidy AFTER INSERT ON door EXECUTE FUNCTION tidy();
+          CREATE COLLATION own FROM "C"; COMMENT ON COLLATION own IS 'x'; CREATE TABLE notes (who citext);]])
+        changes_nothing "visit()"
+        app:write("door.sql", database.translate(DOOR) .. "COMMENT ON COLLATION cc IS 'x';")
+        changes_nothing [[assert.matches('collation "cc" .* does not exist', select(2, pcall(visit)))]]
+      end)
+
+      it("keep the extensions in statements that only resemble it, and a spec's own search path", function()
+        changes_nothing [[
+          local host = visit()
+          for _, sql in ipairs {
+            "CREATE TABLE customers (drop text, type int, a citext DEFAULT 'drop table x')",
+            "ALTER TABLE customers DROP type, ADD COLUMN b citext", 'ALTER TABLE IF EXISTS "customers" ADD c citext',
+            "CREATE INDEX ON customers USING gin (drop gin_trgm_ops)",
+            "CREATE TYPE pair AS (n int)", "ALTER TYPE pair ADD ATTRIBUTE a citext",
+            "CREATE TEMP TABLE brief (a citext) ON COMMIT DROP",
+            "DO $$ BEGIN INSERT INTO customers (drop) VALUES ('drop table x'::citext); /* DROP TYPE t */ END $$",
+            "DO $$ BEGIN EXECUTE 'ALTER TABLE customers DROP COLUMN b, ADD d citext'; END $$",
+            "CREATE FUNCTION same(a citext) RETURNS bool LANGUAGE sql AS $$ SELECT a = 'DROP TABLE x' $$",
+            "COMMENT ON FUNCTION same(citext) IS 'x'", "GRANT EXECUTE ON FUNCTION same(citext) TO PUBLIC",
+          } do host:query(sql) end
+          assert.equal(1, #host:query "SELECT 1 WHERE same('drop table X')")
+          host:query "DROP FUNCTION same(public.citext)"
+          host:query "CREATE FUNCTION public.shared() RETURNS void LANGUAGE sql AS 'DROP TABLE IF EXISTS missing'"
+          assert.same({ {} }, host:query "SELECT proconfig FROM pg_proc WHERE oid = 'public.shared'::regproc")
+          host:query "DROP FUNCTION public.shared"
+          host:query "SET search_path = pg_catalog, public"
+          host:query "DROP TABLE IF EXISTS missing"
+          assert.same({ { search_path = "pg_catalog, public" } }, host:query "SHOW search_path")]]
+      end)
+    end)
+
+    it("work again after a run has lost its connections, and another has dropped its schemas", function()
+      write_spec(app, [[
+        visit():close()
+        io.open("ready", "w"):close()
+        local ffi = require "ffi"
+        ffi.cdef "int usleep(unsigned);"
+        while not io.open "continue" do ffi.C.usleep(20000) end
+        local host = visit()
+        host:query "SELECT 'a'::citext"
+        assert.matches('relation "people" does not exist', fails(host, "DELETE FROM people"), 1, true)]])
+      local run = app:start("test", "--database", url)
+      process.wait_until(function() return app:read "ready" end, 60, "the first host", run)
+      app.db:query(("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '%s'")
+        :format(app.db.database))
+      app:write("spec/b.lua", 'it("holds", function() require "moontide.testing".database() end)')
+      process.wait_until(function()
+        app:ok("test", "--database", url, "spec/b.lua")
+        return #scratch_names(app) == 0
+      end, 60, "the end of the schemas")
+      app:write("continue", "")
+      assert.equal(0, run:wait(60).code)
+      assert.same({}, scratch_names(app))
+    end)
+
     it("hide a table that the application creates during a spec", function()
       passes(([[
         local host = visit()
@@ -406,6 +521,9 @@ dialect.only("postgres", function(database)
       app:ok("append", { stdin = '{"aggregate_type":"member","aggregate_id":"M-1","type":"Came","payload":{}}' })
       app:ok("run", "--until-idle")
       app:ok("diff", "door")
+      app.db:execute 'CREATE COLLATION cc FROM "C"'
+      app:write("door.sql", "CREATE TABLE IF NOT EXISTS door (who citext PRIMARY KEY); COMMENT ON COLLATION cc IS 'x';")
+      assert.matches('collation "cc" .* does not exist', app:moontide("diff", "door").err)
       assert.same({}, scratch_names(app))
     end)
   end)

@@ -2,7 +2,8 @@
 -- and routine that shares a schema with an extension and is no part of one. A
 -- name stops at its placeholder, which is earlier in the search path. An empty
 -- composite type hides both a relation and a type. No placeholder depends on an
--- object of the application, which could then not be dropped.
+-- object of the application, which could then not be dropped. Their schema is
+-- missing at first, and if another run has dropped it after a server restart.
 -- ?1 the schema of the placeholders  ?2 the schemas of scratch_path, with commas
 -- not for: sqlite mysql h2 hsqldb
 WITH shown AS MATERIALIZED (
@@ -43,8 +44,10 @@ routine AS (
                     WHERE prokind = 'p' OR coalesce(a.mode, 'i') IN ('i', 'b', 'v')) AS a) AS s
      WHERE p.oid >= 16384 AND pronamespace IN (TABLE shown) AND hidden IS NOT TRUE
        AND p.oid NOT IN (SELECT oid FROM member WHERE classid = 'pg_proc'::regclass))
-SELECT string_agg(statement, ';') FROM (
-    SELECT statement, row_number() OVER () AS n FROM (
+SELECT string_agg(statement, ';' ORDER BY n) FROM (
+    SELECT format('CREATE SCHEMA %I', ?1::text) AS statement, 0 AS n WHERE to_regnamespace(?1::text) IS NULL
+    UNION ALL
+    SELECT statement, row_number() OVER () FROM (
         SELECT format('CREATE TYPE %I.%I AS ()', ?1::text, relname) FROM name
         UNION ALL
         SELECT format('CREATE FUNCTION %I.%I(%s) RETURNS %s LANGUAGE plpgsql AS %L',
@@ -55,4 +58,4 @@ SELECT string_agg(statement, ';') FROM (
           FROM routine
          WHERE to_regprocedure(format('%I.%I(%s)', ?1::text, proname, types)) IS NULL
     ) AS missing (statement)) AS numbered
- GROUP BY n / 250
+ GROUP BY n / 250 ORDER BY n / 250

@@ -480,5 +480,7 @@ enum status postgres_scratch_renew(struct db_session *session,
                                    struct diag *diag) MUST_CHECK;
 /** Whether the session's search path has the placeholders of a scratch run. */
 bool postgres_scratch_hides(const struct db_session *session);
+/** The scratch schema of such a session. */
+struct text postgres_scratch_schema(const struct db_session *session);
 
 #endif

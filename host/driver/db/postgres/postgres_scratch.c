@@ -99,6 +99,15 @@ bool postgres_scratch_hides(const struct db_session *session)
     return strstr(session->url, "%2C" NAME) != NULL;
 }
 
+struct text postgres_scratch_schema(const struct db_session *session)
+{
+    const char *end = strstr(session->url, "%2C" NAME), *start = end;
+
+    while (start > session->url && strncmp(start, NAME, strlen(NAME)) != 0)
+        start--;
+    return (struct text){start, (size_t)(end - start)};
+}
+
 /* This keeps the prepared statements, unlike DISCARD ALL. A handler can change
  * the session through a function. */
 enum status postgres_scratch_renew(struct db_session *session,

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/sizes.h"
+#include "driver/db/postgres/postgres_narrow.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -132,16 +133,21 @@ enum status postgres_statement_send(struct db_session *session,
                                sql->origin == DB_HOST, item, diag);
 }
 
+static enum status send_lead(struct db_session *session, struct db_lead *lead,
+                             const struct db_sql *sql, struct diag *diag)
+{
+    return sql->alone ? postgres_pipe_open(session, diag)
+                      : postgres_bulk_lead(session, lead->queue, lead->count,
+                                           &lead->failed, diag);
+}
+
 /* Sends the queue and the statement. After OK, the caller reads the answers. */
 static enum status send_one(struct db_session *session, struct db_lead *lead,
                             const struct db_sql *sql,
                             const struct db_value *params, size_t nparams,
                             struct diag *diag)
 {
-    enum status status = sql->alone ? postgres_pipe_open(session, diag)
-                                    : postgres_bulk_lead(session, lead->queue,
-                                                         lead->count,
-                                                         &lead->failed, diag);
+    enum status status = send_lead(session, lead, sql, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -161,12 +167,11 @@ static int64_t touched(PGresult *result)
     return strtoll(PQcmdTuples(result), NULL, 10);
 }
 
-enum status postgres_statement_behind(struct db_session *session,
-                                      struct db_lead *lead,
-                                      const struct db_sql *sql,
-                                      const struct db_value *params,
-                                      size_t nparams, struct db_rows **rows,
-                                      int64_t *affected, struct diag *diag)
+static enum status run_one(struct db_session *session, struct db_lead *lead,
+                           const struct db_sql *sql,
+                           const struct db_value *params, size_t nparams,
+                           struct db_rows **rows, int64_t *affected,
+                           struct diag *diag)
 {
     const bool streams = rows != NULL && sql->large;
     PGresult *result = NULL;
@@ -186,6 +191,59 @@ enum status postgres_statement_behind(struct db_session *session,
     else
         PQclear(result);
     return status;
+}
+
+/* The path changes in round trips of its own, because DROP INDEX CONCURRENTLY
+ * cannot share a transaction. */
+static enum status run_narrow(struct db_session *session, struct db_lead *lead,
+                              struct postgres_narrow narrow,
+                              const struct db_sql *sql,
+                              const struct db_value *params, size_t nparams,
+                              struct db_rows **rows, int64_t *affected,
+                              struct diag *diag)
+{
+    struct buffer text = BUFFER_EMPTY;
+    struct db_sql changed;
+    struct diag ignored;
+    enum status status = send_lead(session, lead, sql, diag);
+
+    if (status == STATUS_OK)
+        status = postgres_narrow_begin(session, narrow, diag);
+    if (status == STATUS_OK)
+        status = postgres_pipe_finish(session, NULL, &lead->failed, diag);
+    if (status != STATUS_OK)
+        return status;
+    postgres_narrow_text(session, narrow, sql->text, &text);
+    changed = db_sql_make(buffer_text(&text), sql->origin);
+    changed.alone = sql->alone;
+    status = run_one(session, &(struct db_lead){.count = 0}, &changed, params,
+                     nparams, rows, affected, diag);
+    buffer_free(&text);
+    /* This fails in an aborted transaction, whose rollback restores the path.
+     */
+    if (postgres_pipe_open(session, &ignored) == STATUS_OK &&
+        postgres_narrow_end(session, narrow, &ignored) == STATUS_OK)
+        (void)!postgres_pipe_finish(session, NULL, NULL, &ignored);
+    return status;
+}
+
+/* The guard refuses DDL from a handler. */
+enum status postgres_statement_behind(struct db_session *session,
+                                      struct db_lead *lead,
+                                      const struct db_sql *sql,
+                                      const struct db_value *params,
+                                      size_t nparams, struct db_rows **rows,
+                                      int64_t *affected, struct diag *diag)
+{
+    if (sql->origin == DB_PERSON) {
+        const struct postgres_narrow narrow = postgres_narrow_of(
+            session, sql->text, sql->origin);
+
+        if (narrow.statement || narrow.routine)
+            return run_narrow(session, lead, narrow, sql, params, nparams, rows,
+                              affected, diag);
+    }
+    return run_one(session, lead, sql, params, nparams, rows, affected, diag);
 }
 
 enum status postgres_statement_execute(struct db_session *session,
@@ -280,6 +338,8 @@ static enum status send_part(struct db_session *session, struct text part,
                              enum db_origin origin, size_t item,
                              struct diag *diag)
 {
+    const struct postgres_narrow narrow = postgres_narrow_of(session, part,
+                                                             origin);
     enum status status = STATUS_OK;
     int sent_ok;
 
@@ -291,14 +351,18 @@ static enum status send_part(struct db_session *session, struct text part,
         status = postgres_pipe_text(
             session, PG_SENT_SETTING,
             session->ddl_until != 0 ? LONG_WAIT : PG_BRIEF_WAIT, diag);
+    if (status == STATUS_OK)
+        status = postgres_narrow_begin(session, narrow, diag);
     if (status != STATUS_OK)
         return status;
     buffer_clear(&session->text);
-    buffer_append_text(&session->text, part);
+    postgres_narrow_text(session, narrow, part, &session->text);
     sent_ok = PQsendQueryParams(session->conn, session->text.data, 0, NULL,
                                 NULL, NULL, NULL, 0);
-    return postgres_pipe_note(session, PG_SENT_STATEMENT, -1, item, sent_ok,
-                              diag);
+    status = postgres_pipe_note(session, PG_SENT_STATEMENT, -1, item, sent_ok,
+                                diag);
+    return status == STATUS_OK ? postgres_narrow_end(session, narrow, diag)
+                               : status;
 }
 
 static enum status send_parts(struct db_session *session, struct text script,
