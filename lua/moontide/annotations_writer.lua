@@ -8,14 +8,20 @@ local writer = {}
 local SCALARS = { integer = "integer", double = "number", boolean = "boolean" }
 local VISIBILITY = { public = true, protected = true, private = true, package = true }
 
+---@param text string
+---@return string
+local function quote(text)
+  local unsafe = native.characters(text) and '[%c"\\`]' or '[%c"\\`\128-\255]'
+  return '"' .. text:gsub(unsafe, function(c) return ("\\%03d"):format(c:byte()) end) .. '"'
+end
+
 --- The type of one string.
 ---@param text string
 ---@return string
 function writer.literal(text)
-  -- The language server removes a second pair of quotes.
-  if text:find "^(['\"]).*%1$" then text = "'" .. text .. "'" end
-  local unsafe = native.characters(text) and '[%c"\\`]' or '[%c"\\`\128-\255]'
-  return '"' .. text:gsub(unsafe, function(c) return ("\\%03d"):format(c:byte()) end) .. '"'
+  -- The language server removes a second pair of quotes. It takes "async" for its keyword, unless it has such a pair.
+  if text == "async" or text:find "^(['\"]).*%1$" then text = "'" .. text .. "'" end
+  return quote(text)
 end
 local literal = writer.literal
 
@@ -142,7 +148,7 @@ function writer.choice(accepted, offered)
   local parts, seen = { writer.union(accepted) }, {}
   for _, name in ipairs(accepted) do seen[name] = true end
   for _, name in ipairs(take.sorted_keys(offered)) do
-    if not seen[name] and literal(name) == '"' .. name .. '"' then parts[#parts + 1] = "`" .. literal(name) .. "`" end
+    if not seen[name] and quote(name) == '"' .. name .. '"' then parts[#parts + 1] = "`" .. quote(name) .. "`" end
   end
   return table.concat(parts, " | ")
 end

@@ -275,7 +275,8 @@ describe("lua-language-server #conda", function()
   end)
 
   it("reads awkward names exactly as they were declared", function()
-    local names = { "end", "private", "fun", "1st", "a-b", "a_b", "'a'", "a\n---@class a: nothing", "a # b" }
+    local names = { "end", "private", "fun", "1st", "a-b", "a_b", "'a'", "a\n---@class a: nothing", "a # b",
+      "async", "'async'", "true", "false", "nil", "any", "string", "table", "self", "public", "...", "|" }
     for _, list in pairs(json.decode(process.read_file "spec/support/awkward_text.json")) do
       for _, text in ipairs(list) do
         if text ~= "" and #text < 60 and not text:find "%z" and text ~= "*" then names[#names + 1] = text end
