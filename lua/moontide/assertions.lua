@@ -227,6 +227,7 @@ function assertions.appended(state, arguments)
   local aggregate = filter.aggregate
   filter.aggregate = nil
   for _, row in ipairs(stored.pick(stored.events(host, {}), "position type key aggregate_type payload")) do
+    seen.appended[row.type], seen.streams[row.aggregate_type] = true, true
     if aggregate == nil or row.aggregate_type == aggregate then list[#list + 1] = row end
   end
   local holds = has_event(state, "appended", list, event_type, filter,

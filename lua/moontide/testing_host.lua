@@ -4,6 +4,7 @@ local chain = require "moontide.testing_advance"
 local http = require "moontide.testing_http"
 local mocks = require "moontide.testing_mocks"
 local reader = require "moontide.testing_config"
+local seen = require("moontide.testing_warnings").seen
 local stored = require "moontide.testing_rows"
 local support = require "moontide.testing_support"
 
@@ -24,6 +25,7 @@ function Host:append(aggregate, id, events, options)
   local list = {}
   for i, event in ipairs(events) do
     list[i] = flatten(event, aggregate, id)
+    seen.appended[tostring(list[i].type)], seen.streams[tostring(aggregate)] = true, true
   end
   check_words(options or {}, { "expected" }, "append")
   if options and options.expected ~= nil and list[1] then

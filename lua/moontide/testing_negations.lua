@@ -1,5 +1,6 @@
---- Warns of negated assertions that pass whatever the handlers do. It uses only declarations and stored events.
+--- Warns of negated assertions that pass whatever the handlers do. Its reasons are declarations and stored events.
 local json = require("moontide").json
+local near = require "moontide.lint_near"
 local stored = require "moontide.testing_rows"
 local warnings = require "moontide.testing_warnings"
 
@@ -42,15 +43,62 @@ function reasons.emitted(declared, host, event_type)
   end
 end
 
-function reasons.appended(declared, host, event_type)
-  if type(event_type) ~= "string" then return end
-  local streams = function() return #stored.events(host, { type = event_type }) > 0 end
-  for _, aggregate in pairs(declared.aggregates) do
-    if contains(aggregate.types, event_type) then return end
+--- A command can append any type to an undeclared aggregate, so a name in a script's text may be in use.
+---@param declared table
+---@param host table
+---@param name string
+---@return boolean
+local function is_mentioned(declared, host, name)
+  for _, path in ipairs(declared.files) do
+    local file = io.open(path:find "^/" and path or host.app .. "/" .. path)
+    if not file then return true end
+    local text = file:read "*a"
+    file:close()
+    if text:find('"' .. name .. '"', 1, true) or text:find("'" .. name .. "'", 1, true) then return true end
   end
-  if contains(declared.typed, event_type) or #host:emitted(event_type) > 0 and not streams() then
+  return false
+end
+
+--- Returns the event types and the aggregate types that are declared or built in, and whether a decision, an inbox or
+--- a catch-all `apply` can append others.
+---@param declared table
+---@return table<string, true> types
+---@return table<string, true> aggregates
+---@return boolean open
+local function known_names(declared)
+  local types, aggregates = { ["stream.Closed"] = true, ["subject.Forgotten"] = true }, { ["moontide.subject"] = true }
+  local open = declared.decides or #declared.inbox_aggregates > 0
+  for name, aggregate in pairs(declared.aggregates) do
+    aggregates[name], open = true, open or contains(aggregate.types, "*")
+    for _, event_type in ipairs(aggregate.types) do types[event_type] = true end
+  end
+  for _, consumer in pairs(declared.consumers) do
+    for _, event_type in ipairs(consumer.types) do types[event_type] = true end
+    for _, name in ipairs(consumer.aggregates) do aggregates[name] = true end
+  end
+  for _, name in ipairs(declared.inbox_aggregates) do aggregates[name] = true end
+  return types, aggregates, open
+end
+
+function reasons.appended(declared, host, event_type, filter)
+  local types, aggregates, open = known_names(declared)
+  local function unknown(what, name, known, seen)
+    if type(name) ~= "string" or known[name] or seen[name] then return end
+    local meant = near(name, known)
+    if open and not meant or is_mentioned(declared, host, name) then return end
+    return ("no script names the %s '%s'%s"):format(what, name, meant and ("; did you mean '%s'?"):format(meant) or ""),
+      function() return not seen[name] end
+  end
+
+  local applied = event_type == nil
+  for _, aggregate in pairs(declared.aggregates) do applied = applied or contains(aggregate.types, event_type) end
+  if not applied and (contains(declared.typed, event_type)
+    or #host:emitted(event_type) > 0 and #stored.events(host, { type = event_type }) == 0) then
     return ("%s is emitted, and belongs to no stream; use assert.emitted"):format(event_type)
   end
+  local reason, holds = unknown("event type", event_type, types, warnings.seen.appended)
+  if reason then return reason, holds end
+  return unknown("aggregate", filter and filter.aggregate, aggregates, warnings.seen.streams)
 end
 
 function reasons.published(declared, _, publisher)

@@ -10,7 +10,7 @@ local known = {}
 
 --- What any spec of the run has observed, by kind and name.
 ---@type table<string, table<string, true>>
-warnings.seen = { dispatched = {}, emitted = {}, required = {} }
+warnings.seen = { appended = {}, dispatched = {}, emitted = {}, required = {}, streams = {} }
 
 --- The stubs and spies that moontide.testing_stubs has not judged yet.
 warnings.spies = {}

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "front/kit/core_module.h"
 #include "front/kit/test_host.h"
+#include "model/inbox_declaration.h"
 
 static void write_item(struct buffer *out, size_t index, struct text text)
 {
@@ -49,6 +50,7 @@ static int method_declared(lua_State *L)
     const struct script *script = core_module_host(L, 1)->app.script;
     const struct event_types *types = script_event_types(script);
     const struct publishers *publishers = script_publishers(script);
+    const struct inbox_declarations *inboxes = script_inboxes(script);
     struct buffer *out = core_module_scratch(L);
     const struct source_digest *files;
     const struct declaration *list;
@@ -72,6 +74,10 @@ static int method_declared(lua_State *L)
     buffer_append_string(out, "],\"publishers\":[");
     for (size_t i = 0; i < publishers->count; i++)
         write_item(out, i, text_of(publishers->items[i].name));
+    buffer_append_string(out, "],\"inbox_aggregates\":[");
+    for (size_t i = 0, written = 0; i < inboxes->count; i++)
+        if (inboxes->items[i].aggregate != NULL)
+            write_item(out, written++, text_of(inboxes->items[i].aggregate));
     buffer_append_string(out, "],\"files\":[");
     files = script_files(script, &count);
     for (size_t i = 0; i < count; i++)

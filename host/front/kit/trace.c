@@ -2,6 +2,7 @@
 
 #include "base/printable.h"
 #include "driver/db/db_on_commit.h"
+#include "front/kit/trace_sql.h"
 #include "front/kit/trace_text.h"
 #include "model/effect/effect_note.h"
 #include "model/http/journal.h"
@@ -11,8 +12,6 @@
 #include "script/call/handler_code.h"
 #include "script/vm/probe.h"
 #include "script/vm/state.h"
-
-#define LINE_BYTES 2000
 
 static const struct script_inputs *inputs_of(const struct handler_code *code)
 {
@@ -33,7 +32,8 @@ void trace_clean(char *const *secrets, struct text text, struct buffer *out)
 {
     struct buffer masked = BUFFER_EMPTY;
     const struct text all = secrets_mask(secrets, text, &masked);
-    size_t len = all.len < LINE_BYTES ? all.len : LINE_BYTES;
+    size_t len = all.len < TRACE_TEXT_LINE_BYTES ? all.len
+                                                 : TRACE_TEXT_LINE_BYTES;
 
     while (len > 0 && len < all.len && (all.data[len] & 0xC0) == 0x80)
         len--;
@@ -152,6 +152,7 @@ struct traced {
     const struct uuid *outer;
     bool deadline, wanted, shown;
     struct buffer subject, details;
+    struct sql_watch writes, *outer_writes;
 };
 
 /* A synchronous listener belongs to the message whose handler has emitted. */
@@ -223,7 +224,7 @@ static void name_subject(struct traced *t)
     buffer_printf(&t->subject, "%s %s",
                   is_call(t) ? "call" : declaration_consumer_type(d), d->name);
     if (call->key.data != NULL &&
-        (d->kind == DECLARATION_PROJECTION || d->kind == DECLARATION_SAGA))
+        (declaration_is_projection(d) || d->kind == DECLARATION_SAGA))
         buffer_printf(&t->subject, " " TEXT_FORMAT, TEXT_ARGS(call->key));
     if (!uuid_equal(&t->message->id, &call->message->id))
         buffer_printf(&t->subject, " for " TEXT_FORMAT,
@@ -374,13 +375,33 @@ static enum status state_encode(void *code, const struct handler_call *call,
     return status;
 }
 
+static void watch_writes(struct handler_code *code, struct traced *t)
+{
+    t->writes = trace_sql_watch(t->place.secrets);
+    t->outer_writes = code->sql_watch;
+    code->sql_watch = t->shown ? &t->writes : NULL;
+}
+
+/* The writes follow the other details, which a cut must not remove. */
+static void add_writes(struct handler_code *code, struct traced *t,
+                       enum status status)
+{
+    code->sql_watch = t->outer_writes;
+    if (status == STATUS_OK && t->writes.text.len > 0) {
+        buffer_append_string(&t->details, t->details.len > 0 ? "; " : "");
+        buffer_append_text(&t->details, buffer_text(&t->writes.text));
+    }
+    buffer_free(&t->writes.text);
+}
+
 static enum status apply(void *code, const struct handler_call *call,
                          struct failure *failure, struct diag *diag)
 {
     struct traced t = begin(code, call, false);
-    const enum status status = handler_call_ops.apply(code, call, failure,
-                                                      diag);
+    enum status status;
 
+    watch_writes(code, &t);
+    status = handler_call_ops.apply(code, call, failure, diag);
     if (t.shown && status == STATUS_OK && is_call(&t)) {
         const struct effects_answer *answer = effects_scope(call->effects)
                                                   ->answer;
@@ -389,6 +410,7 @@ static enum status apply(void *code, const struct handler_call *call,
                              answer->rejected ? "rejected" : "returned");
         trace_text_payload(t.place.secrets, answer->json, &t.details);
     }
+    add_writes(code, &t, status);
     return end(&t, status, failure);
 }
 
@@ -397,11 +419,13 @@ static enum status run_saga(void *code, const struct handler_call *call,
                             struct failure *failure, struct diag *diag)
 {
     struct traced t = begin(code, call, handler_saga_of_deadline(saga));
-    const enum status status = handler_call_ops.saga(code, call, slot, saga,
-                                                     failure, diag);
+    enum status status;
 
+    watch_writes(code, &t);
+    status = handler_call_ops.saga(code, call, slot, saga, failure, diag);
     if (t.shown && status == STATUS_OK)
         trace_text_saga(call->declaration, saga, &t.details);
+    add_writes(code, &t, status);
     return end(&t, status, failure);
 }
 

@@ -7,6 +7,8 @@
 
 #include "model/handler.h"
 
+#define TRACE_TEXT_LINE_BYTES 2000 /* the trace cuts a longer line */
+
 /** A value with its secrets masked. A long one ends with "...". */
 void trace_text_value(char *const *secrets, struct text value,
                       struct buffer *out);

@@ -1,5 +1,6 @@
 #include "model/effect/effect_note.h"
 
+#include "base/clock.h"
 /* In the buffer of notes, `size` bytes of data follow each entry. */
 struct entry {
     db_on_commit_fn call;
@@ -33,6 +34,21 @@ void effect_note_remark(struct effects *effects, struct text payload,
         handler->code,
         &(struct handler_remark){effects, text.data, payload, echoed});
     buffer_free(&text);
+}
+
+void effect_note_due(struct effects *effects, const char *kind,
+                     struct text name, int64_t due_at)
+{
+    const struct handler_ops *ops = effects_options_of(effects)
+                                        ->aggregates.handler.ops;
+    char time[CLOCK_TEXT_SIZE];
+
+    if (ops == NULL || ops->remark == NULL)
+        return;
+    clock_format(due_at, time);
+    effect_note_remark(effects, TEXT_NONE, false,
+                       "%s " TEXT_FORMAT " is due at %s", kind, TEXT_ARGS(name),
+                       time);
 }
 
 /* A note is one byte for the kind, and three strings: the consumer, the subject

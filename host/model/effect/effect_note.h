@@ -20,6 +20,11 @@ void effect_note(struct effects *effects, enum note_kind kind,
 void effect_note_remark(struct effects *effects, struct text payload,
                         bool echoed, const char *format, ...) PRINTF_LIKE(4, 5);
 
+/** Adds the due time of a timer to the trace, if there is one. `kind` precedes
+ * the name, as in "deadline". */
+void effect_note_due(struct effects *effects, const char *kind,
+                     struct text name, int64_t due_at);
+
 /** Like db_on_commit, but the call is also cancelled if the running handler is
  * undone. */
 void effect_note_call(struct effects *effects, db_on_commit_fn call, void *arg,

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "engine/rows/deadline.h"
 #include "model/cause.h"
+#include "model/effect/effect_note.h"
 #include "model/effect/effects_unit.h"
 #include "model/saga/saga_history.h"
 #include "model/saga/saga_restart.h"
@@ -266,6 +267,10 @@ static enum status set_one(struct saga_batch *b,
     if (status == STATUS_OK && fires &&
         (set.relative ? set.at_us < AGAIN_US : set.at_us != due_at))
         report_moved(b, of->saga_id, saga, set.name);
+    if (status == STATUS_OK && !saga->completed)
+        effect_note_due(b->effects, "deadline",
+                        b->options.declaration->deadlines[deadline->name],
+                        due_at);
     return status;
 }
 

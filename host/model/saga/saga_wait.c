@@ -1,6 +1,7 @@
 #include "model/saga/saga_wait.h"
 
 #include "base/json.h"
+#include "model/effect/effect_note.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_fresh.h"
 #include "model/saga/saga_round.h"
@@ -68,10 +69,15 @@ enum status saga_wait_set(const struct saga_wait *w, bool relative,
         .payload = write_awaited(&w->batch->arena, row),
         .metadata = chain_of(w),
     };
+    enum status status;
 
     row->changed = true;
     w->slot->chain = set.metadata;
-    return put(w, set, &row->deadline_at, diag);
+    status = put(w, set, &row->deadline_at, diag);
+    if (status == STATUS_OK)
+        effect_note_due(w->batch->effects, "the deadline of step", row->name,
+                        row->deadline_at);
+    return status;
 }
 
 void saga_wait_cancel(const struct saga_wait *w)

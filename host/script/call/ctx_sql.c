@@ -6,6 +6,7 @@
 #include "script/call/ctx_wait.h"
 #include "script/call/mistake.h"
 #include "script/call/queued.h"
+#include "script/call/sql_watch.h"
 #include "script/value/json_tags.h"
 #include "script/value/native.h"
 #include "script/value/sql_names.h"
@@ -128,6 +129,19 @@ static const struct sql_text *check_statement(struct handler_code *code,
     return statement;
 }
 
+/* Call it after check_statement, which leaves the script's text at index 2. */
+static void watch_statement(const struct handler_code *code, lua_State *L,
+                            size_t nparams, const int64_t *affected)
+{
+    struct text text;
+
+    if (code->sql_watch == NULL)
+        return;
+    text.data = lua_tolstring(L, 2, &text.len);
+    code->sql_watch->statement(code->sql_watch, text, code->parameters, nparams,
+                               affected);
+}
+
 /* ctx:execute(sql, ...): queues the statement; a later failure names the
  * calling line */
 int ctx_sql_execute(lua_State *L)
@@ -139,6 +153,7 @@ int ctx_sql_execute(lua_State *L)
     struct diag diag;
     const size_t used = code->texts.used;
     size_t nparams, bytes;
+    enum status status;
 
     statement = check_statement(code, L, "execute", &nparams);
     bytes = code->texts.used - used;
@@ -147,10 +162,11 @@ int ctx_sql_execute(lua_State *L)
     queued_add(code, L, bytes);
     lua_call_where(L, where);
     queue_begin(code, L);
-    return queue_end(code, L,
-                     handler_sql_execute(sql, &statement->sql, code->parameters,
-                                         nparams, where, &diag),
-                     &diag);
+    status = handler_sql_execute(sql, &statement->sql, code->parameters,
+                                 nparams, where, &diag);
+    if (status == STATUS_OK)
+        watch_statement(code, L, nparams, NULL);
+    return queue_end(code, L, status, &diag);
 }
 
 /* ctx:update(sql, ...) -> number of rows */
@@ -171,6 +187,7 @@ int ctx_sql_update(lua_State *L)
     ctx_wait_end(code, L);
     if (status != STATUS_OK)
         return raise(code, L, &diag);
+    watch_statement(code, L, nparams, &affected);
     lua_pushnumber(L, (lua_Number)affected);
     return 1;
 }
@@ -344,6 +361,7 @@ int ctx_sql_upsert(lua_State *L)
     const char *table;
     size_t nkeys, nvalues, len;
     struct diag diag;
+    enum status status;
 
     if (lua_type(L, 2) != LUA_TSTRING)
         return luaL_error(L,
@@ -371,10 +389,12 @@ int ctx_sql_upsert(lua_State *L)
     mistake_check_upsert(code, L, table, keys, nkeys);
     mistake_check_upsert(code, L, table, values, nvalues);
     queue_begin(code, L);
-    return queue_end(code, L,
-                     handler_sql_upsert(sql, table, keys, nkeys, values,
-                                        nvalues, upsert_where, L, &diag),
-                     &diag);
+    status = handler_sql_upsert(sql, table, keys, nkeys, values, nvalues,
+                                upsert_where, L, &diag);
+    if (status == STATUS_OK && code->sql_watch != NULL)
+        code->sql_watch->upsert(code->sql_watch, table, keys, nkeys, values,
+                                nvalues);
+    return queue_end(code, L, status, &diag);
 }
 
 /* --- try --------------------------------------------------------------------
@@ -395,6 +415,7 @@ static bool is_statement_fault(const struct diag *error)
 struct asked {
     struct effects_point effects;
     size_t ndeadlines, nassociations;
+    size_t watched; /* the length of the SQL watch's text */
     bool completed;
     struct handler_fault fault; /* an earlier one, which pcall has caught */
 };
@@ -405,6 +426,8 @@ static struct asked asked_so_far(const struct handler_code *code)
 
     if (code->call->effects != NULL)
         asked.effects = effects_point(code->call->effects);
+    if (code->sql_watch != NULL)
+        asked.watched = code->sql_watch->text.len;
     if (code->saga != NULL) {
         asked.ndeadlines = code->saga->ndeadlines;
         asked.nassociations = code->saga->nassociations;
@@ -417,6 +440,10 @@ static void back_to(const struct handler_code *code, const struct asked *asked)
 {
     if (code->call->effects != NULL)
         effects_undo_to(code->call->effects, asked->effects);
+    if (code->sql_watch != NULL && code->sql_watch->text.len > asked->watched) {
+        code->sql_watch->text.len = asked->watched;
+        code->sql_watch->text.data[asked->watched] = '\0';
+    }
     if (code->saga != NULL) {
         code->saga->ndeadlines = asked->ndeadlines;
         code->saga->nassociations = asked->nassociations;

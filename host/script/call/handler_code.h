@@ -75,8 +75,9 @@ struct handler_code {
      * it is read as stored */
     const struct event_type *older;
     struct handler_fault fault;
-    struct db_rows *rows; /* open while rows are read */
-    size_t queued;        /* see script/call/queued.h */
+    struct db_rows *rows;        /* open while rows are read */
+    size_t queued;               /* see script/call/queued.h */
+    struct sql_watch *sql_watch; /* see script/call/sql_watch.h; may be NULL */
 
     struct db_value parameters[HANDLER_CODE_PARAMETERS];
     struct buffer scratch; /* used by ctx.log */

@@ -81,6 +81,7 @@ dialect.each(function(database)
   #1 Lent B-1 {"who":"ann"}
     projection loans B-1: fee = 1, who = "ann"
     saga loan B-1: sets deadline due
+    deadline due is due at 2025-03-02T08:00:00.000000Z
   command book B-1 bring
 ]], [[
   the clock advances to 2025-03-02T08:00:00.000000Z
@@ -89,6 +90,52 @@ dialect.each(function(database)
     command book B-1 flag: rejected: it is back
     published Remind to mail {"book":"B-1"}
 ]])
+    end)
+
+    it("shows the SQL writes of each kind of handler, without those that were undone", function()
+      app:write("sql/fines.sql", "CREATE TABLE IF NOT EXISTS fines (who VARCHAR(20) PRIMARY KEY, cents BIGINT)")
+      app:write("handlers/fines.lua", [=[local moontide = require "moontide"
+        local function waive(ctx) ctx:update("DELETE FROM fines WHERE who = ?", "nobody") end
+        return {
+          moontide.sql_projection "fines" { tables = "sql/fines.sql", key = function(e) return e.payload.who end,
+            on = { Fined = function(event, ctx)
+              ctx:upsert("fines", { who = event.payload.who }, { cents = moontide.add(5) })
+              ctx:try(function() ctx:execute "DELETE FROM fines WHERE 1 = 1" error "no" end)
+              ctx:execute([[UPDATE fines
+                SET cents = ? WHERE who = ?]], nil, 'a"b')
+              if event.payload.fails then error "no" end
+            end, Flooded = function(_, ctx)
+              for i = 1, 500 do ctx:upsert("fines", { who = "n" .. i }) end
+            end } },
+          moontide.listener "pardon" { start = "beginning", on = { Waived = function(_, ctx) waive(ctx) end } },
+          moontide.saga "appeal" { id = function() return "A" end, starts = { "Waived" }, start = "beginning",
+            on = { Waived = function(saga, _, ctx) waive(ctx) saga:complete() end } },
+        }]=])
+      local out = fail [[append("B-1", "Fined", { who = "ann" }) append("B-1", "Waived")
+        append("B-1", "Flooded", { who = "all" }) append("B-1", "Fined", { who = "bo", fails = true })
+        host:run { failures = true }]]
+      local waived = 'DELETE FROM fines WHERE who = ? with "nobody" (0 rows)\n'
+      contains(out, 'projection fines ann: upsert fines (who = "ann") cents += 5; '
+        .. 'UPDATE fines SET cents = ? WHERE who = ? with NULL, "a\\"b"\n',
+        "listener pardon: " .. waived, "saga appeal A: completed; " .. waived, "projection fines bo: failed: ")
+      assert.matches('fines all: upsert fines %(who = "n1"%); [^\n]*%.%.%.\n', out)
+      assert.not_matches('who = "bo"', out)
+    end)
+
+    it("shows when the timeouts of steps and requests are due", function()
+      app:write("handlers/order.lua", [[local moontide = require "moontide"
+        local function id() return "A" end
+        return {
+          moontide.saga "order" { id = id, starts = { "Wanted" }, start = "beginning",
+            steps = { { name = "buy", to = "mail", command = "Buy", succeeds = "Bought", timeout = "2h",
+              compensate = false } } },
+          moontide.saga "ask" { id = id, starts = { "Wanted" }, start = "beginning",
+            on = { Wanted = function(saga) saga:request("mail", "Ask", {}, { timeout = "3h", deadline = "late" }) end },
+            deadlines = { late = function() end } },
+        }]])
+      local out = fail 'append("B-1", "Wanted") host:run()'
+      contains(out, "the deadline of step buy is due at 2025-03-01T10:00:00.000000Z",
+        "deadline late is due at 2025-03-01T11:00:00.000000Z")
     end)
 
     it("shows no change that was rolled back", function()
@@ -216,6 +263,10 @@ dialect.only("sqlite", function()
         { 'assert.emitted(host, "Overdue", { count = 0 })', "this assert.emitted can never fail" },
         { 'assert.is_not.appended(host, "Seen")', "Seen is emitted, and belongs to no stream" },
         { 'host:emit("Billed", {}) assert.is_not.appended(host, "Billed")', "use assert.emitted" },
+        { 'assert.is_not.appended(host, "Retruned")', "names the event type 'Retruned'; did you mean 'Returned'?" },
+        { 'assert.appended(host, "Burnt", { count = 0 })', "no script names the event type 'Burnt'" },
+        { 'assert.is_not.appended(host, "Lent", { aggregate = "boko" })', "no script names the aggregate 'boko'" },
+        { 'assert.is_not.appended(host, nil, { aggregate = "dvd" })', "no script names the aggregate 'dvd'" },
         { 'assert.is_not.published(host, "mial")', "no publisher 'mial' is declared" },
         { 'assert.is_not.dispatched(host, "book", "B-1", "flag")', "'flag' is a command" },
         { 'assert.is_not.dispatched(host, "book", "B-1", "Overdeu")', "has no event Overdeu" },
@@ -244,6 +295,10 @@ dialect.only("sqlite", function()
           assert.is_not.dead_lettered(host, "loans") assert.is_not.in_state(host, "loans", "HALTED")]],
         'append("B-1", "Lost") assert.is_not.emitted(host, "Lost")',
         'assert.is_not.emitted(host, "Returned")',
+        [[assert.is_not.appended(host) assert.is_not.appended(host, "Renewed", { aggregate = "book" })
+          assert.is_not.appended(host, "stream.Closed") assert.is_not.appended(host, "subject.Forgotten")]],
+        'assert.is_not.appended(host, "Played", { aggregate = "dvd" })',
+        'host:append("dvd", "D-1", { moontide.event("Played", {}) })',
         'host:emit("Returned", {}) assert.emitted(host, "Returned")',
         MOCK:format "lib.fees" .. REOPEN .. LEND .. 'assert.equal(2, host:read("loans", "B-1").fee)',
         MOCK:format "lib.fees" .. PROJECT,
@@ -255,6 +310,22 @@ dialect.only("sqlite", function()
         'local m = mock(require "spec.helper", true) ' .. LEND .. PROJECT .. "mock.revert(m)",
         'local s = spy.on(io, "write") ' .. LEND .. "s:revert()",
       })
+    end)
+
+    it("does not warn of a type that a command appends to an undeclared aggregate", function()
+      app:write("handlers/shelf.lua", [[local moontide = require "moontide"
+        return moontide.aggregate "shelf" { apply = { Filled = function() end }, commands = { audit = function()
+          return moontide.event("Audited", {}, { aggregate_type = 'log', aggregate_id = "L" })
+        end } }]])
+      assert.same({}, warnings_of { 'assert.is_not.appended(host, "Audited", { aggregate = "log" })' })
+    end)
+
+    it("warns only of likely misspellings if an inbox can append any type", function()
+      app:write("handlers/in.lua", 'return require("moontide").inbox "in" { from = "kafka:in", aggregate = "post" }')
+      local list = warnings_of { 'assert.is_not.appended(host, "Arrived", { aggregate = "post" })',
+        'assert.is_not.appended(host, "Retruned")' }
+      assert.equal(1, #list)
+      contains(list[1], "did you mean 'Returned'?")
     end)
 
     it("finds the events of streams with assert.appended", function()
