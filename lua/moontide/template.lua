@@ -65,14 +65,9 @@ return moontide.projection "orders" {
 local moontide = require "moontide"
 local t = moontide.types
 
-return {
-  moontide.event_type "order.Placed" {
-    fields = { customer = t.text { optional = true } },
-    extra_fields = true,
-  },
-  moontide.event_type "order.ItemAdded" {
-    fields = { item = t.text(), cents = t.integer() },
-  },
+return moontide.event_type "order.Placed" {
+  fields = { customer = t.text { optional = true } },
+  extra_fields = true,
 }
 ]] },
     { path = "handlers/payment.lua", text = [[

@@ -129,7 +129,7 @@ dialect.each(function(database)
         local id, events = "N-" .. i, {}
         for k, name in ipairs { "Placed", "ItemAdded", "Paid" } do
           events[k] = { aggregate_type = "shop.order", aggregate_id = id, type = "order." .. name, revision = 0,
-            payload = name == "Placed" and '{"customer":"Ada"}' or '{"item":"tea","cents":5}' }
+            payload = '{"customer":"Ada","item":"tea","cents":5}' }
         end
         dev:ok("append", { stdin = application.ndjson(events) })
         history = history .. application.ndjson(events)

@@ -243,6 +243,9 @@ describe("lua-language-server #conda", function()
   end)
 
   it("has no warning for a new application, until a member is misspelt", function()
+    app:write("handlers/items.lua", [[local m = require "moontide"
+      return m.event_type "order.ItemAdded" { fields = { item = m.types.text(), cents = m.types.integer() } }]])
+    run "types"
     app:write("handlers/typo.lua", (app:read("handlers/orders.lua"):gsub("payload%.cents", "payload.cent")))
     local problems = ask { check = all_scripts() }.problems
     assert.equal(1, #problems, table.concat(problems, "\n"))
