@@ -1,7 +1,7 @@
 local application = require "spec.support.application"
 
-local VERBS = { "new", "check", "types", "schema", "run", "append", "events", "read", "status", "pause", "resume", "rebuild",
-  "dead-letters", "unsubscribe", "test", "console", "completion", "help" }
+local VERBS = { "new", "check", "types", "schema", "run", "append", "events", "read", "status", "pause", "resume",
+  "rebuild", "dead-letters", "unsubscribe", "test", "console", "completion", "help" }
 local GLOBAL_OPTIONS = { "--config", "--database", "--json", "--quiet", "--no-color", "--help", "--version" }
 
 describe("the command line", function()

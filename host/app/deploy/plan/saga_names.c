@@ -116,9 +116,9 @@ static enum status check_replies(const struct saga_names *s, struct diag *diag)
             plan_add(s->plan, CHANGE_STRANDED, s->name,
                      "%s: its step '" TEXT_FORMAT
                      "' no longer accepts the reply '" TEXT_FORMAT
-                     "', which %" PRId64 " %s; keep the step as it was until "
-                                         "the replies have arrived, or "
-                     "drop them with `moontide reload --accept`",
+                     "', which %" PRId64
+                     " %s; keep the step as it was until the replies have "
+                     "arrived, or drop them with `moontide reload --accept`",
                      s->title, TEXT_ARGS(pairs[i]), TEXT_ARGS(pairs[i + 1]),
                      awaiting, awaiting == 1 ? "saga awaits" : "sagas await");
         else if (status == STATUS_OK && active > 0)
