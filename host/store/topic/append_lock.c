@@ -181,7 +181,7 @@ static enum status find_waiters(struct check *c, bool *served,
                                         db_string(c->positions)),
                                 &count, &any, diag);
     } else if (!shows_locks(c->db) && c->positions != NULL) {
-        status = queue_on(c, SQL_APPEND_QUEUE, c->positions, -1, diag);
+        status = queue_on(c, SQL_APPEND_PROBE_COUNTER, c->positions, -1, diag);
         if (status == STATUS_OK)
             status = db_flush(c->db, NULL, diag);
         db_rollback(c->db);

@@ -3,7 +3,7 @@
 --
 -- state: waiting (a job may start the call), answered (the saga has yet to take
 -- the outcome) or closed. unanswered counts the starts that no failure has
--- ended, so the message may have run if it is positive; snoozed counts those of
+-- ended, so the message may have run if it is positive. snoozed counts those of
 -- them that ended in a snooze. undoes is the command of a compensation. outcome
 -- is success or rejection, and result_json has the result or the reason.
 -- problem is what only a person can settle. It is open until resolved_at is set.
