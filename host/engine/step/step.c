@@ -92,6 +92,8 @@ static enum status handle_gap(struct consumer *c, int64_t topic_start,
 static enum status handle_idle(struct consumer *c, int64_t topic_start,
                                bool *worked, struct diag *diag)
 {
+    enum status status = STATUS_OK;
+
     c->live.cache_aged = c->env->live &&
                          clock_monotonic() - c->live.applied_at < KEEP_CACHE_US;
     if (!c->live.cache_aged)
@@ -99,7 +101,9 @@ static enum status handle_idle(struct consumer *c, int64_t topic_start,
     if (c->retries.needs_recheck)
         return retry_turn_take(c, worked, diag);
     if (checkpoint_cache_save_is_due(c, topic_start))
-        return checkpoint_cache_save(c, diag);
+        status = checkpoint_cache_save(c, diag);
+    if (status != STATUS_OK)
+        return status;
     /* There is no page to apply, so retries and deadlines need not wait any
      * longer. */
     c->retries.pages_first_until = 0;

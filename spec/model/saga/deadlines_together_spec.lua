@@ -64,6 +64,15 @@ dialect.each(function(database)
       return list
     end
 
+    it("all fire in the run that also saves the checkpoints past other events", function()
+      rig:append("A", "spec.Placed", { order = "A", deadlines = { {}, {} } })
+      rig:run()
+      rig:append("A", "spec.Unrelated", {})
+      rig:run()
+      later "10m"
+      assert.same({ "d1", "d2" }, fired())
+    end)
+
     for _, does in ipairs { "cancels", "sets_and_cancels" } do
       it("one does not fire if an earlier one " .. does, function()
         due({ [does] = "d2" }, {}, {})
