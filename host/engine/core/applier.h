@@ -73,6 +73,7 @@ enum applier_sharing {
     APPLIER_ALONE,
     APPLIER_SHARES,
     APPLIER_SHARES_LAST, /* it draws positions, which hold back the mark */
+    APPLIER_QUERIES,     /* its handlers can see what earlier members wrote */
 };
 
 /** Selects the read models that a rebuild has not written again. */

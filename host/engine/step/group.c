@@ -13,6 +13,10 @@
  * update "from 100 to 103" misses its rows, so both members roll back without
  * using an attempt. An unconditional update would count the events twice.
  *
+ * If the members run queries, the checkpoints are only locked at first, and
+ * move at the end. A query would otherwise see the progress of a later member
+ * without its rows.
+ *
  * A pipelined group has one member, and fills its transaction while the
  * previous commit is pending. If that commit fails, the group rolls back too,
  * because its page may start after messages that were never applied.
@@ -59,7 +63,9 @@ static enum status begin_member(struct group *g, struct group_member *m,
                : status;
 }
 
-static enum status move_checkpoints(const struct group *g, struct diag *diag)
+static enum status move_checkpoints(const struct group *g,
+                                    enum checkpoint_stage stage,
+                                    struct diag *diag)
 {
     struct consumer *first = g->members[0].consumer;
     const struct consumer_env *env = first->env;
@@ -90,13 +96,22 @@ static enum status move_checkpoints(const struct group *g, struct diag *diag)
         }
     }
     status = checkpoint_moves_queue(env->db, first->source, env->instance,
-                                    moves, count, g->position,
+                                    stage, moves, count, g->position,
                                     &first->checkpoints.bloat, diag);
-    if (status == STATUS_OK && !g->pipelined)
+    if (status == STATUS_OK && !g->pipelined && stage != CHECKPOINT_LOCK)
         status = checkpoint_moves_count_dead(env->db, &first->checkpoints.bloat,
                                              diag);
     mem_free(moves);
     return status;
+}
+
+/* A handler's first query may have seen the writes of the wrong members. */
+static bool fits(const struct group *g, const struct applier *applier)
+{
+    const enum applier_sharing sharing = applier_sharing(applier);
+
+    return g->pipelined || (sharing != APPLIER_ALONE &&
+                            (sharing != APPLIER_QUERIES || g->queries));
 }
 
 static enum status apply_member(struct group *g, struct group_member *m,
@@ -107,7 +122,7 @@ static enum status apply_member(struct group *g, struct group_member *m,
     enum status status;
 
     if (applier->ops->join != NULL)
-        applier->ops->join(applier->self, true);
+        applier->ops->join(applier->self, !g->pipelined);
     status = page_batch_apply(&work->page, diag);
     if (applier->ops->join != NULL)
         applier->ops->join(applier->self, false);
@@ -116,9 +131,7 @@ static enum status apply_member(struct group *g, struct group_member *m,
     applier->ops->end(applier->self);
     m->took_us = clock_monotonic() - began;
     g->repeat = work->pass.repeat;
-    /* A handler's first query may have seen the writes of other members. */
-    if (status == STATUS_OK && !g->repeat && !g->pipelined &&
-        applier_sharing(applier) == APPLIER_ALONE)
+    if (status == STATUS_OK && !g->repeat && !fits(g, applier))
         return needs_own(diag);
     return status;
 }
@@ -164,9 +177,12 @@ static enum status fill(struct group *g, struct diag *diag)
     if (status == STATUS_OK)
         status = db_lock_wait(db, g->wait, diag);
     if (status == STATUS_OK)
-        status = move_checkpoints(g, diag);
+        status = move_checkpoints(
+            g, g->queries ? CHECKPOINT_LOCK : CHECKPOINT_LOCK_AND_MOVE, diag);
     if (status == STATUS_OK)
         status = apply_members(g, works, diag);
+    if (status == STATUS_OK && !g->repeat && g->queries)
+        status = move_checkpoints(g, CHECKPOINT_MOVE_LOCKED, diag);
     mem_free(works);
     return status;
 }

@@ -27,6 +27,8 @@ struct group {
     /* The only member's page may end at any position, and its commit may stay
      * pending (engine/batch/pending_commit.h). */
     bool pipelined;
+    /* The members may run queries. Each sees the work of those before it. */
+    bool queries;
 
     /* Results; if one is set, nothing was applied. */
     bool repeat;   /* a page must be applied unit by unit */

@@ -8,6 +8,10 @@
  * handler error that can be undone causes no rollback: the message uses an
  * attempt, and the group commits.
  *
+ * Consumers that run queries can see each other's rows. They form groups of
+ * their own, in the order of their steps, so each sees what it would see after
+ * the commits of those before it.
+ *
  * Example: event 101 arrives on PostgreSQL. Three projections and two listeners
  * are at 100, and apply it in two commits instead of five. If an application
  * has locked a row of one projection, that group fails rather than wait. Its
@@ -128,41 +132,44 @@ static void add_member(struct shared *shared, const struct group_member *member)
     size_t at = shared->count++;
 
     shared->members = mem_grow(shared->members, shared->count, sizeof(*member));
-    for (; at > 0 && rank_of(shared->members[at - 1].consumer) >
-                         rank_of(member->consumer);
+    for (;
+         at > 0 && !shared->queries &&
+         rank_of(shared->members[at - 1].consumer) > rank_of(member->consumer);
          at--)
         shared->members[at] = shared->members[at - 1];
     shared->members[at] = *member;
 }
 
-void shared_offer(struct shared *shared, struct consumer *c)
+bool shared_offer(struct shared *shared, struct consumer *c)
 {
     struct group_member member = {.consumer = c,
                                   .saved_at = c->checkpoints.saved_at};
 
     if (!may_share(shared, c) || !reaches_mark(shared, &member))
-        return;
+        return false;
     /* The consumer must first apply a page in its own transaction. That shows
      * whether its handlers run queries, and whether it has skipped messages. */
     if (member.applies && !c->batch.may_pipeline)
-        return;
+        return false;
+    if (member.applies &&
+        (applier_sharing(&c->applier) == APPLIER_QUERIES) != shared->queries)
+        return false;
     if (!member.applies) {
         checkpoint_cache_pass(c, shared->mark->mark);
-        if (!shared_wants_save(shared, c))
-            return;
+        if (shared->queries || !shared_wants_save(shared, c))
+            return true;
     }
     choose_moves(shared, &member);
     if (member.applies && member.poll.npartitions == 0) {
         checkpoint_cache_pass(c, shared->mark->mark);
         c->live.applied_at = clock_monotonic();
         observe_passed(c, (int64_t)c->page.count, member.poll.keyless);
-        return;
-    }
-    if (member.poll.npartitions == 0) {
+    } else if (member.poll.npartitions == 0) {
         c->live.partly_saved = false;
-        return;
+    } else {
+        add_member(shared, &member);
     }
-    add_member(shared, &member);
+    return true;
 }
 
 /* --- the transaction ------------------------------------------------------ */
@@ -319,6 +326,9 @@ enum status shared_run(struct shared *shared, bool *applied, struct diag *diag)
         struct group g = next_group(shared->members + at, shared->count - at,
                                     shared->mark->mark);
 
+        g.queries = shared->queries;
+        if (g.queries && g.count == 1)
+            break; /* its own step costs less, and precedes those of the rest */
         status = run_group(&g, applied, diag);
         at += g.count;
     }

@@ -254,12 +254,13 @@ enum applier_sharing effects_sharing(const struct effects *effects,
     /* Another member's failure would repeat what a library has sent. */
     if (effects->options.unconfined || handler_sql_needs_own(sql))
         return APPLIER_ALONE;
-    if (!effects->ever_any)
-        return APPLIER_SHARES;
     /* A counter is often locked, and a group does not wait. */
-    return (can & DB_CAN_MANY_HOSTS) != 0 && (can & DB_CAN_SEQUENCE) == 0
-               ? APPLIER_ALONE
-               : APPLIER_SHARES_LAST;
+    if (effects->ever_any && (can & DB_CAN_MANY_HOSTS) != 0 &&
+        (can & DB_CAN_SEQUENCE) == 0)
+        return APPLIER_ALONE;
+    if (handler_sql_sees_results(sql))
+        return APPLIER_QUERIES;
+    return effects->ever_any ? APPLIER_SHARES_LAST : APPLIER_SHARES;
 }
 
 enum status effects_emit(struct effects *effects,

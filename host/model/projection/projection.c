@@ -510,7 +510,14 @@ static enum applier_sharing projection_shares(void *self)
 {
     const struct projection *p = self;
 
-    return handler_sql_needs_own(p->sql) ? APPLIER_ALONE : APPLIER_SHARES;
+    return handler_sql_sees_results(p->sql) ? APPLIER_QUERIES : APPLIER_SHARES;
+}
+
+static void projection_join(void *self, bool on)
+{
+    struct projection *p = self;
+
+    handler_sql_join(p->sql, on);
 }
 
 static const char *projection_where(void *self, int64_t tag)
@@ -544,6 +551,7 @@ static const struct applier_ops projection_ops = {
     .use_cache = projection_use_cache,
     .drop_cache = projection_drop_cache,
     .shares = projection_shares,
+    .join = projection_join,
     .begin = projection_begin,
     .apply = projection_apply,
     .finish = projection_finish,

@@ -211,7 +211,14 @@ static enum applier_sharing sql_projection_shares(void *self)
 {
     const struct sql_projection *p = self;
 
-    return handler_sql_needs_own(p->sql) ? APPLIER_ALONE : APPLIER_SHARES;
+    return handler_sql_sees_results(p->sql) ? APPLIER_QUERIES : APPLIER_SHARES;
+}
+
+static void sql_projection_join(void *self, bool on)
+{
+    struct sql_projection *p = self;
+
+    handler_sql_join(p->sql, on);
 }
 
 static const char *sql_projection_where(void *self, int64_t tag)
@@ -240,6 +247,7 @@ static const struct applier_ops sql_projection_ops = {
     .owns = sql_projection_owns,
     .keys = sql_projection_keys,
     .shares = sql_projection_shares,
+    .join = sql_projection_join,
     .begin = sql_projection_begin,
     .apply = sql_projection_apply,
     .finish = sql_projection_finish,

@@ -15,7 +15,8 @@
 /* The most that any call so far has done. It only rises. */
 enum reach {
     REACH_QUEUE, /* nothing that could show other consumers in a transaction */
-    REACH_RESULTS, /* it has seen a result, or has asked to be alone */
+    REACH_RESULTS, /* it has seen a result */
+    REACH_ALONE,   /* it has asked for a transaction of its own */
     REACH_OUTSIDE, /* it has waited for an effect outside the database */
 };
 
@@ -25,7 +26,7 @@ enum transaction {
     TRANSACTION_FAILED,      /* in work for several calls; see `failure` */
 };
 
-/* The savepoint of a call. It only rises. */
+/* The savepoint of a call. */
 enum savepoint {
     SAVEPOINT_NONE,   /* the caller rolls the transaction back */
     SAVEPOINT_WANTED, /* it will be set before the first immediate statement */
@@ -47,6 +48,7 @@ struct call {
     bool carries; /* it has sent the work of earlier calls */
     bool ran;     /* a statement of the call has reached the connection */
     bool wrote;   /* it has sent more than a plain query, or has dispatched */
+    bool bare;    /* a query of the call has run without its savepoint */
     bool overflowed; /* it has queued more than its limit */
 };
 
@@ -168,9 +170,19 @@ bool handler_sql_may_lock(const struct handler_sql *sql)
     return sql->list.count > 0 || sql->call.wrote;
 }
 
-bool handler_sql_needs_own(const struct handler_sql *sql)
+bool handler_sql_call_is_bare(const struct handler_sql *sql)
+{
+    return sql->call.bare;
+}
+
+bool handler_sql_sees_results(const struct handler_sql *sql)
 {
     return sql->reach >= REACH_RESULTS;
+}
+
+bool handler_sql_needs_own(const struct handler_sql *sql)
+{
+    return sql->reach >= REACH_ALONE;
 }
 
 void handler_sql_join(struct handler_sql *sql, bool on)
@@ -180,7 +192,7 @@ void handler_sql_join(struct handler_sql *sql, bool on)
 
 enum status handler_sql_require_own(struct handler_sql *sql, struct diag *diag)
 {
-    reach(sql, REACH_RESULTS);
+    reach(sql, REACH_ALONE);
     if (!sql->joined)
         return STATUS_OK;
     return handler_sql_repeat(
@@ -219,7 +231,7 @@ bool handler_sql_call_overflowed(const struct handler_sql *sql)
 
 bool handler_sql_call_undo(struct handler_sql *sql)
 {
-    if (!is_usable(sql) || sql->call.ran)
+    if (!is_usable(sql) || sql->call.ran || sql->call.bare)
         return false;
     handler_sql_call_forget(sql);
     return true;
@@ -632,8 +644,20 @@ enum status handler_sql_query(struct handler_sql *sql,
                               const struct db_value *params, size_t nparams,
                               struct db_rows **rows, struct diag *diag)
 {
+    const enum savepoint savepoint = sql->call.savepoint;
+    enum status status;
+
     reach(sql, REACH_RESULTS);
-    return handler_sql_read(sql, statement, params, nparams, rows, diag);
+    /* A group saves two statements for each call. If the call then fails, the
+     * members repeat their pages with savepoints. */
+    if (sql->joined && savepoint != SAVEPOINT_SET && !has_commands(sql)) {
+        sql->call.bare = true;
+        sql->call.savepoint = SAVEPOINT_NONE;
+    }
+    status = handler_sql_read(sql, statement, params, nparams, rows, diag);
+    if (sql->call.savepoint == SAVEPOINT_NONE)
+        sql->call.savepoint = savepoint;
+    return status;
 }
 
 /* --- ctx:try -------------------------------------------------------------- */

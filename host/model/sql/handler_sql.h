@@ -114,12 +114,17 @@ void handler_sql_call_forget(struct handler_sql *sql);
  * caller ends that savepoint. */
 void handler_sql_call_guard(struct handler_sql *sql);
 bool handler_sql_call_is_guarded(const struct handler_sql *sql);
+/** Whether a query of the call has run before its savepoint, as in a group.
+ * Only a rollback of the transaction can then undo the call. */
+bool handler_sql_call_is_bare(const struct handler_sql *sql);
 /** Whether statements of earlier calls have used this call's time. */
 bool handler_sql_call_carries(const struct handler_sql *sql);
 /** Whether the batch has queued or sent a statement that writes or locks. */
 bool handler_sql_may_lock(const struct handler_sql *sql);
-/** Whether any call so far could have noticed other consumers in its
- * transaction: by a result, or by handler_sql_require_own. */
+/** Whether any call so far has waited for a result, which could show the writes
+ * of other consumers in its transaction. */
+bool handler_sql_sees_results(const struct handler_sql *sql);
+/** Whether any call so far has called handler_sql_require_own. */
 bool handler_sql_needs_own(const struct handler_sql *sql);
 /** Sets whether the transaction is a group's. */
 void handler_sql_join(struct handler_sql *sql, bool on);

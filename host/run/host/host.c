@@ -210,6 +210,10 @@ static enum status step_consumers(struct host *host, enum status status,
 
         if (hosted->stalled)
             continue;
+        if (status == STATUS_OK)
+            status = host_live_share_queries(host, i, worked, diag);
+        if (host_round_ends(status))
+            break;
         host_meter_begin(host, hosted);
         own = host_step_consumer(host, hosted, worked);
         host_meter_end(host, hosted, own == STATUS_OK);

@@ -36,6 +36,7 @@ void host_free_consumers(struct host *host)
     for (size_t i = 0; i < host->nconsumers; i++)
         host_free_consumer(host, &host->consumers[i]);
     page_cache_clear(&host->pages);
+    host->live.stateless_until = 0; /* new scripts may bring new routines */
     mem_free(host->consumers);
     host->consumers = NULL;
     host->nconsumers = 0;

@@ -4,11 +4,17 @@
 #include "engine/core/poll.h"
 #include "engine/step/shared.h"
 #include "run/host/host_parts.h"
+#include "sql_statements.h"
 #include "store/topic/filter_union.h"
 
 /* For this duration after a consumer that has caught up gets a message,
  * projections with a backlog keep their batches short. */
 #define LIVE_TRAFFIC_US (2 * CLOCK_SECOND)
+
+/* No database reports a new routine or trigger, so a busy host looks this
+ * often.
+ */
+#define STATELESS_US (10 * CLOCK_SECOND)
 
 /* The consumers of one topic: `first` and those after it with the same topic.
  */
@@ -24,6 +30,17 @@ static const struct consumer *consumer_of(const struct host_consumer *hosted)
     return &hosted->declared.consumer;
 }
 
+static bool follows(const struct host_consumer *hosted, int64_t position)
+{
+    return hosted->started && !hosted->stalled && !hosted->reload &&
+           consumer_follows(consumer_of(hosted), position);
+}
+
+static bool may_join(const struct host_consumer *hosted)
+{
+    return !hosted->unswitched && host_shadow_is_idle(hosted);
+}
+
 /* Returns the next reader after `hosted` (the first reader if `hosted` is NULL)
  * that has applied everything up to the previous round's mark. Returns NULL at
  * the end. */
@@ -35,8 +52,7 @@ static struct host_consumer *next_follower(const struct readers *readers,
     for (hosted = hosted != NULL ? hosted + 1 : readers->first;
          hosted < host->consumers + host->nconsumers; hosted++)
         if (consumer_of(hosted)->topic == consumer_of(readers->first)->topic &&
-            hosted->started && !hosted->stalled && !hosted->reload &&
-            consumer_follows(consumer_of(hosted), readers->after))
+            follows(hosted, readers->after))
             return hosted;
     return NULL;
 }
@@ -139,11 +155,22 @@ enum status host_live_read_mark(struct host *host, struct host_topic *topic,
     return STATUS_OK;
 }
 
+static enum status run_shared(struct host *host, struct shared *shared,
+                              bool *worked, struct diag *diag)
+{
+    bool applied = false;
+    const enum status status = shared_run(shared, &applied, diag);
+
+    host->live.shared += applied;
+    *worked |= applied;
+    return status;
+}
+
 static enum status serve(struct readers *readers, bool *worked,
                          struct diag *diag)
 {
     struct host *host = readers->host;
-    bool any = false, applied = false, undone;
+    bool any = false, undone;
     enum status status;
 
     if (readers->shared.mark->mark - readers->after >
@@ -161,12 +188,9 @@ static enum status serve(struct readers *readers, bool *worked,
         host->live.followed_at = clock_monotonic();
     for (struct host_consumer *f = next_follower(readers, NULL); f != NULL;
          f = next_follower(readers, f))
-        if (!f->unswitched && host_shadow_is_idle(f))
-            shared_offer(&readers->shared, &f->declared.consumer);
-    status = shared_run(&readers->shared, &applied, diag);
-    host->live.shared += applied;
-    *worked |= applied;
-    return status;
+        if (may_join(f))
+            (void)shared_offer(&readers->shared, &f->declared.consumer);
+    return run_shared(host, &readers->shared, worked, diag);
 }
 
 static bool is_first_reader(const struct host *host, size_t index)
@@ -198,6 +222,7 @@ enum status host_live_step(struct host *host, bool *worked, struct diag *diag)
     if (!host->env.live)
         return STATUS_OK;
     host->env.live_traffic = silence < LIVE_TRAFFIC_US;
+    host->live.busy = silence < CONSUMER_BUSY_US;
     for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
         struct host_topic *topic = host->consumers[i].topic;
         struct readers readers = {
@@ -205,8 +230,8 @@ enum status host_live_step(struct host *host, bool *worked, struct diag *diag)
             .first = &host->consumers[i],
             .after = topic->served,
             .shared = {.mark = &topic->watch.mark,
-                       .busy = silence < CONSUMER_BUSY_US,
-                       .quiet = silence >= CONSUMER_BUSY_US &&
+                       .busy = host->live.busy,
+                       .quiet = !host->live.busy &&
                                 topic->watch.mark.mark == topic->served},
         };
 
@@ -216,4 +241,85 @@ enum status host_live_step(struct host *host, bool *worked, struct diag *diag)
     for (size_t i = 0; i < host->ntopics; i++)
         host->topics[i]->served = host->topics[i]->watch.mark.mark;
     return status;
+}
+
+/* --- consumers that run queries ------------------------------------------- */
+
+static bool is_behind(const struct host_consumer *hosted)
+{
+    return hosted->started && !hosted->stalled &&
+           consumer_is_behind(consumer_of(hosted),
+                              hosted->topic->watch.mark.mark);
+}
+
+static bool may_join_queries(const struct host_consumer *first,
+                             const struct host_consumer *hosted)
+{
+    const struct consumer *c = consumer_of(hosted);
+
+    return hosted->topic == first->topic && hosted->topic->table == NULL &&
+           follows(hosted, hosted->topic->watch.mark.mark -
+                               SIZE(LIVE_TAIL_POSITIONS) - 1) &&
+           may_join(hosted) &&
+           applier_sharing(&c->applier) == APPLIER_QUERIES &&
+           c->applier.ops->has_effects ==
+               consumer_of(first)->applier.ops->has_effects;
+}
+
+/* Returns the next consumer that has messages to read, starting at `from`, if
+ * it may join `first`. No member may overtake a consumer that stays alone,
+ * because its queries would miss that consumer's rows. */
+static struct host_consumer *next_querier(struct host *host,
+                                          const struct host_consumer *first,
+                                          struct host_consumer *from)
+{
+    for (; from < host->consumers + host->nconsumers; from++)
+        if (is_behind(from))
+            return may_join_queries(first, from) ? from : NULL;
+    return NULL;
+}
+
+/* If the check fails, the consumers commit alone. */
+static enum status check_stateless(struct host *host, struct diag *diag)
+{
+    struct db *db = host->app->db;
+    int64_t found = 0;
+    bool any;
+    enum status status;
+
+    if (clock_monotonic() < host->live.stateless_until ||
+        catalog_raw(db_dialect(db), SQL_TRANSACTION_STATE).data == NULL)
+        return STATUS_OK;
+    status = db_query_int64(db, SQL(TRANSACTION_STATE), &found, &any, diag);
+    host->live.stateless = status == STATUS_OK && found == 0;
+    host->live.stateless_until = clock_monotonic() + STATELESS_US;
+    return is_disconnected(status) ? status : STATUS_OK;
+}
+
+enum status host_live_share_queries(struct host *host, size_t index,
+                                    bool *worked, struct diag *diag)
+{
+    struct host_consumer *first = &host->consumers[index];
+    struct shared shared = {.mark = &first->topic->watch.mark,
+                            .busy = host->live.busy,
+                            .queries = true};
+    bool undone;
+    enum status status;
+
+    if (!host->env.live || !is_behind(first) ||
+        !may_join_queries(first, first) ||
+        next_querier(host, first, first + 1) == NULL ||
+        (!host->live.stateless &&
+         clock_monotonic() < host->live.stateless_until))
+        return STATUS_OK;
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
+    *worked |= undone;
+    if (status == STATUS_OK && !undone)
+        status = check_stateless(host, diag);
+    if (status != STATUS_OK || undone || !host->live.stateless)
+        return status;
+    for (struct host_consumer *f = first;
+         f != NULL && shared_offer(&shared, &f->declared.consumer);)
+        f = next_querier(host, first, f + 1);
+    return run_shared(host, &shared, worked, diag);
 }
