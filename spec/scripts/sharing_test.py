@@ -4,6 +4,7 @@ import contextlib
 import pathlib
 import socket
 import sys
+import tempfile
 import unittest
 from unittest import mock
 
@@ -60,6 +61,14 @@ class Ports(unittest.TestCase):
     def test_a_port_in_use_is_not_offered(self):
         with socket.create_server(("127.0.0.1", 0)) as taken, \
                 mock.patch("ports.CANDIDATES", [taken.getsockname()[1]] * 100):
+            self.assertRaisesRegex(OSError, "no free port", ports.free_port)
+
+    def test_a_port_is_not_offered_again_before_its_server_starts(self):
+        port = ports.free_port()
+        with tempfile.TemporaryDirectory() as folder, \
+                mock.patch("ports.OFFERED", pathlib.Path(folder, "ports")), \
+                mock.patch("ports.CANDIDATES", [port] * 100):
+            self.assertEqual(port, ports.free_port())
             self.assertRaisesRegex(OSError, "no free port", ports.free_port)
 
     def test_a_closed_proxy_stops_accepting(self):
