@@ -109,6 +109,23 @@ dialect.servers(function(database)
         second:close()]]
     end)
 
+    it("record the steps of a saga without a round trip for each", function()
+      local function round_trips(count)
+        local steps = {}
+        for i = 1, count do
+          steps[i] = ('{ name = "s%d", to = "out", command = "Go", compensate = false },'):format(i)
+        end
+        app:write("handlers/trip.lua", ([[
+          local moontide = require "moontide"
+          return { moontide.publisher "out" { to = "stdout:" }, moontide.saga "trip" { starts = { "Booked" },
+            id = function(event) return event.key end, steps = { %s } } }]]):format(table.concat(steps)))
+        write_spec(app, 'print("trips: " .. testing.host().core:round_trips())')
+        return tonumber(app:ok("test", "--database", app.db.url):match "trips: (%d+)")
+      end
+      local few, many = round_trips(1), round_trips(21)
+      assert.is_true(many - few < 20, few .. " and " .. many)
+    end)
+
     it("are passed on after a spec has filled a large table", function()
       passes [[
         local first, events = visit(), {}

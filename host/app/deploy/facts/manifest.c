@@ -8,6 +8,7 @@
 #include "model/manifest_kind.h"
 #include "model/saga/saga_declared.h"
 #include "model/tags/tag_spelling.h"
+#include "sql_statements.h"
 
 #include <stdio.h>
 
@@ -320,6 +321,13 @@ enum status manifest_put(const struct state_table *state,
 
     if (!state->writable || (was != NULL && strcmp(was, entry->value) == 0))
         return STATUS_OK;
-    return state_table_put(state, MANIFEST_KIND, entry->name, entry->key,
-                           entry->value, diag);
+    if (!db_in_transaction(state->db))
+        return state_table_put(state, MANIFEST_KIND, entry->name, entry->key,
+                               entry->value, diag);
+    /* A first deployment writes several entries for each declaration. */
+    return db_write(state->db,
+                    SQL(STATE_PUT, db_string(MANIFEST_KIND),
+                        db_string(entry->name), db_string(entry->key),
+                        db_string(entry->value)),
+                    diag);
 }
