@@ -16,6 +16,7 @@ HERE = pathlib.Path(__file__).parent
 CLIENTS = ["/usr/bin/python3", HERE / "workflow_clients.py"]
 EVENTS_PER_ORDER = 10  # --events 100000 means 10,000 orders
 RATE, WINDOW = 20, 6  # orders per second, and seconds, of the live part
+WARM_ORDERS = 200  # before the live part of one-order
 HISTORY = 5000  # events that the busy stream already has
 DISTANCE_US = 1000  # the round trip time of the distance cases
 STYLES = ("dispatch", "steps", "busy")  # see workflow_saga.lua
@@ -36,7 +37,8 @@ def event(kind: str, key: str, name: str) -> str:
                        "payload": {"order": key}}) + "\n"
 
 
-def prepare(bench: Any, db: Any, style: str, orders: int) -> None:
+def prepare(bench: Any, db: Any, style: str, orders: int,
+            program: pathlib.Path | None = None) -> None:
     """Creates the application, and the database "workflow" with a backlog of orders."""
     folder = bench.WORK / "app-workflow"
     shutil.rmtree(folder, ignore_errors=True)
@@ -48,7 +50,8 @@ def prepare(bench: Any, db: Any, style: str, orders: int) -> None:
     db.create("workflow")
     history = event("stock", "all", "Reserved") * HISTORY if style == "busy" else ""
     backlog = "".join(event("order", f"b{n}", "Placed") for n in range(orders))
-    bench.must(bench.host(db, "workflow", "workflow", "append"), input=history + backlog)
+    bench.must([program or bench.MOONTIDE, *bench.host(db, "workflow", "workflow", "append")[1:]],
+               input=history + backlog)
     if orders:
         db.analyze("workflow")
     db.settle("workflow")
@@ -130,6 +133,26 @@ def workflow(bench: Any, options: argparse.Namespace, db: Any, delay_us: int = 0
         return measure(bench, options, db, delay_us)
     with recording_server(bench, statements=False) as (own, _):
         return measure(bench, options, own, delay_us)
+
+
+def two_steps(bench: Any, db: Any, program: pathlib.Path) -> float:
+    """Returns the median ms from the saga's first command to the shipment. Both events get their
+    time equally long before their commits, so no client has to poll for them."""
+    prepare(bench, db, "dispatch", WARM_ORDERS, program)
+    with Running(bench, [program, *bench.host(db, "workflow", "workflow", "run")[1:]]):
+        bench.must([*CLIENTS, "await", db.url("workflow"), WARM_ORDERS])
+        bench.wait_until_quiet(bench.QUIET_LIMIT)
+        delays = bench.must([*CLIENTS, "steps", db.url("workflow"), RATE, WINDOW])
+    return statistics.median(map(float, delays.split()))
+
+
+def one_order(bench: Any, options: argparse.Namespace, db: Any) -> Reports:
+    if db.name != "mysql" or not options.baseline:
+        bench.say("one-order is not run: it needs MariaDB and --baseline")
+        return []
+    pairs = [(two_steps(bench, db, bench.MOONTIDE), two_steps(bench, db, options.baseline))
+             for _ in range(options.rounds)]
+    return [ratio("one-order", "{:.1f} ms, baseline {:.1f}", pairs, 0.7)]
 
 
 def distance(bench: Any, options: argparse.Namespace, db: Any) -> Reports:

@@ -3,6 +3,8 @@
     workflow_clients.py await URL ORDERS         prints the monotonic time at which all are shipped
     workflow_clients.py order URL RATE SECONDS   places orders; prints their delays in ms, except
                                                  on PostgreSQL, which records the times of commits
+    workflow_clients.py steps URL RATE SECONDS   places orders; prints the ms from each one's
+                                                 reservation to its shipment
     workflow_clients.py burst URL ORDERS         after a warm-up, places the orders in one commit on
                                                  PostgreSQL, and waits until all are shipped
     workflow_clients.py bare URL                 runs the saga on PostgreSQL without a host
@@ -81,6 +83,19 @@ def order(url: str, rate: int, seconds: int) -> None:
     await_shipments(cursor, "LIKE 'live%'", count, 0.05)
 
 
+def steps(url: str, rate: int, seconds: int) -> None:
+    cursor = connect(url).cursor()
+    for n in range(rate * seconds):
+        place(cursor, url, f"live{n}")
+        time.sleep(random.expovariate(rate))
+    await_shipments(cursor, "LIKE 'live%'", rate * seconds, 0.05)
+    cursor.execute("SELECT min(occurred_at), max(occurred_at) FROM EVENT_STORE"
+                   " WHERE aggregate_type IN ('stock', 'shipment') AND aggregate_id LIKE 'live%'"
+                   " GROUP BY aggregate_id")
+    for first, last in cursor.fetchall():
+        print(1000 * (last - first).total_seconds())
+
+
 def burst(url: str, orders: int) -> None:
     cursor = connect(url).cursor()
     for prefix, count in ("warm", WARM_UP), ("b", orders):
@@ -142,6 +157,8 @@ def main() -> None:
         bare(url)
     elif mode == "burst":
         burst(url, int(numbers[0]))
+    elif mode == "steps":
+        steps(url, *map(int, numbers))
     elif mode == "order":
         order(url, *map(int, numbers))
     else:
