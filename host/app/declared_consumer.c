@@ -151,6 +151,8 @@ static struct applier make_applier(struct declared_consumer *declared,
             .db = app->db,
             .effects = effects,
             .time_limit = settings->limit_time_us,
+            /* A wrong result could differ from the run that made a call. */
+            .may_assume = !effects.calls_services,
         });
         declared->caller = caller_new(declared->listener, declaration,
                                       &effects);

@@ -147,3 +147,71 @@ dialect.each(function(database)
     assert.equal(1, app:count "HIGH_WATER_MARK_STORE WHERE lease_owner = 'other'")
   end)
 end)
+
+local OPENER = [[local m = require "moontide"
+local runs = {}
+return m.listener "opener" { start = "beginning", on = { Opening = function(event, ctx)
+  runs[event.id] = (runs[event.id] or 0) + 1
+  local events = ctx:dispatch("counter", event.payload.id, "add", {})
+  ctx:upsert("results", { id = event.position }, { outcome = events[1].payload.n .. " in " .. runs[event.id] })
+end } }]]
+local UUID = "0f8fad5b-d9cb-469f-a165-70867728950e"
+
+-- Each of 40 lone commands begins a stream. The last one is for `id`, or else for the stream of the first.
+local function open_streams(database, config, id)
+  local app = application.new { database = database, handlers = { ["all.lua"] = SCRIPT, ["opener.lua"] = OPENER },
+    config = "batch = 1, partitions = 1, " .. (config or "") }
+  local events = {}
+  app.db:execute "CREATE TABLE results (id BIGINT PRIMARY KEY, outcome VARCHAR(9));"
+  for i = 1, 41 do
+    events[i] = { type = "Opening", payload = ('{"id":"%s"}'):format(i == 41 and id or i % 40 == 1 and UUID or i) }
+  end
+  app:append(events)
+  return app
+end
+
+dialect.each(function(database)
+  if database.name ~= "postgres" and database.name ~= "mysql" then return end
+  local app
+
+  after_each(function() app:close() end)
+
+  local function last_outcome(...)
+    app = open_streams(database, ...)
+    app:ok("run", "--until-idle")
+    return app.db:value "SELECT outcome FROM results WHERE id = 41"
+  end
+
+  it("a lone command that keeps creating streams runs again if its stream exists", function()
+    assert.equal("2 in 2", last_outcome())
+  end)
+
+  it("a lone command is not assumed to create a stream if a script may act outside the database", function()
+    assert.equal("2 in 1", last_outcome 'grants = { "os" }')
+  end)
+
+  it("a lone command is not assumed to create a stream if a listener may call a service", function()
+    assert.equal("2 in 1", last_outcome 'http = { allow = { "service.test" } }')
+  end)
+
+  it("a lone command is not assumed to create a stream whose UUID may exist in the other letter case", function()
+    app = open_streams(database, "strict = true", UUID:upper())
+    app:moontide("run", "--until-idle")
+    assert.equal(40, app:count "results WHERE id <= 40")
+    assert.equal("40", app.db:value "SELECT count(DISTINCT aggregate_id) FROM EVENT_STORE WHERE event_type = 'Counted'")
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  it("a lone command that keeps creating streams sends its append with COMMIT", function()
+    local app = open_streams(database, nil, "new")
+    finally(function() app:close() end)
+    local proxied, together = proxy.start(app, {}), 0
+    app:ok("run", "--until-idle", "--database", proxied.url)
+    for _, transaction in ipairs(proxied:transactions()) do
+      local last = table.concat(transaction.turns[#transaction.turns] or {})
+      if last:find "INSERT INTO EVENT_STORE" then together = together + 1 end
+    end
+    assert.equal(41 - 32, together)
+  end)
+end)

@@ -159,8 +159,8 @@ static enum status escalate(struct consumer *c, struct transaction *t,
 
     db_rollback(c->env->db);
     blocked_suspect(c, status, diag);
-    /* A cached state may be outdated, so repeat the batch at once with the
-     * stored states. */
+    /* A cached state or an assumed stream may be wrong, so repeat the batch at
+     * once with the stored ones. */
     if (consumer_abandon(c) && status == STATUS_CONFLICT)
         return STATUS_OK;
     if (is_blocked(c, t, status, diag))

@@ -33,8 +33,8 @@ enum status aggregates_open(const struct aggregates_options *options,
     opened->options = *options;
     opened->creations = mem_alloc((options->count + 1) * sizeof(void *));
     for (size_t i = 0; i < options->count; i++)
-        opened->creations[i] = mem_alloc(options->declarations[i].ncommands +
-                                         1);
+        opened->creations[i] = mem_alloc(
+            (options->declarations[i].ncommands + 1) * sizeof(int64_t));
     status = snapshots_open(options->dialect, options->names,
                             &opened->snapshots, diag);
     if (status != STATUS_OK) {

@@ -13,36 +13,9 @@
  */
 #include "model/aggregate/aggregate_parts.h"
 
+#include "model/aggregate/creations.h"
+
 #define CREATIONS_TRUSTED 4
-
-/* Returns NULL for a command that is always loaded. A repeated run would
- * duplicate a trace's span. */
-static unsigned char *creations_of(struct aggregates *a,
-                                   const struct aggregate_command *command)
-{
-    if (command->by_tags || command->has_expected ||
-        a->options.telemetry.tracer != NULL)
-        return NULL;
-    for (size_t i = 0; i < a->options.count; i++) {
-        const struct declaration *d = &a->options.declarations[i];
-
-        if (!text_equal(text_of(d->name), command->aggregate))
-            continue;
-        for (size_t k = 0; k < d->ncommands; k++)
-            if (text_equal(d->commands[k], command->name))
-                return &a->creations[i][k];
-    }
-    return NULL;
-}
-
-/* Whether the append is refused unless the stream is empty. An event with an id
- * may count as a repeat instead. */
-static bool creates(const struct dispatch *d)
-{
-    return d->decision.count > 0 && d->decision.events->expect == APPEND_NONE &&
-           !d->decision.events->has_id &&
-           !aggregate_needs_tables(d->command, d->outcome);
-}
 
 /* *done is false if nothing was written, and the result is unverified. */
 static enum status try_empty(struct aggregates *a, struct db *db,
@@ -57,7 +30,7 @@ static enum status try_empty(struct aggregates *a, struct db *db,
 
     command.preloaded = &empty;
     status = aggregate_decide(a, db, &command, outcome, &unverified, &d, diag);
-    *done = status == STATUS_OK && creates(d);
+    *done = status == STATUS_OK && creations_is_one(d);
     if (!*done)
         return STATUS_OK; /* the next statement repeats a database error */
     d->assumed = true;
@@ -73,27 +46,23 @@ enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
                                struct aggregate_outcome *outcome,
                                struct failure *failure, struct diag *diag)
 {
-    unsigned char *creations = creations_of(aggregates, command);
     struct dispatch *d;
     bool done = false;
     enum status status;
 
     aggregates_reset(aggregates);
     status = aggregates_hold_erasures(aggregates, db, diag);
-    if (status == STATUS_OK && creations != NULL &&
-        *creations == CREATIONS_TRUSTED) {
+    if (status == STATUS_OK &&
+        creations_in_a_row(aggregates, command) >= CREATIONS_TRUSTED) {
         status = try_empty(aggregates, db, *command, outcome, &done, diag);
-        if (status != STATUS_OK || !done)
-            *creations = 0;
+        creations_note(aggregates, command, status == STATUS_OK && done);
     }
     if (status != STATUS_OK || done)
         return status;
     status = aggregate_decide(aggregates, db, command, outcome, failure, &d,
                               diag);
-    if (creations != NULL)
-        *creations = status == STATUS_OK && creates(d)
-                         ? (unsigned char)(*creations + 1)
-                         : 0;
+    creations_note(aggregates, command,
+                   status == STATUS_OK && creations_is_one(d));
     if (status != STATUS_OK || outcome->repeated ||
         aggregate_needs_tables(command, outcome))
         return status;

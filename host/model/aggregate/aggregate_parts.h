@@ -21,7 +21,7 @@ struct aggregates {
     struct tag *new_tags; /* of the events that decisions have returned */
     size_t nnew_tags;
     /* By declaration and command: how many calls in a row began a stream. */
-    unsigned char **creations;
+    int64_t **creations;
     bool lost; /* for a race whose caller does not ask */
 };
 

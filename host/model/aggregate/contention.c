@@ -16,6 +16,9 @@
  * could defeat every batch. Other streams stay CALM.
  *
  * EXCLUDED marks a stream that is too long to buffer.
+ *
+ * A transaction that has assumed an empty stream can conflict without any other
+ * writer. Its repetition takes no turn, and reads the stream.
  */
 #include "model/aggregate/contention.h"
 
@@ -30,6 +33,12 @@
 #define TURNS_MIN    4
 #define TURNS_GROWTH 16
 #define TURNS_MAX    65536
+
+/* The new streams in a row that an assumption needs. A wrong one repeats a
+ * transaction, so each multiplies the number by 2 to the power DOUBT_BITS. */
+#define CREATIONS_ASSUMED INT64_C(32)
+#define DOUBT_BITS        3
+#define DOUBTS_MAX        8
 
 #define END_UNKNOWN INT64_MIN
 
@@ -52,6 +61,7 @@ void contention_begin(struct contention *c, int64_t now)
 {
     if (c->notes == NULL)
         c->notes = mem_alloc(NOTES * sizeof(*c->notes));
+    c->assumes = false;
     if (now - c->lost_at >= CONTENTION_US)
         c->turns = c->turns_left = 0;
     if (c->lost) {
@@ -123,6 +133,29 @@ bool contention_admits(struct contention *c, uint64_t stream, int64_t end)
         return true;
     use(c, note, end);
     return note->heat < HOT || (note->heat == HOT && note->held);
+}
+
+bool contention_trusts(const struct contention *c, int64_t creations)
+{
+    return creations >= CREATIONS_ASSUMED << DOUBT_BITS * c->doubts;
+}
+
+bool contention_assume(struct contention *c)
+{
+    if (c->turn || c->transaction == c->repetition)
+        return false;
+    c->assumes = true;
+    return true;
+}
+
+bool contention_retract(struct contention *c)
+{
+    if (!c->assumes || !c->lost)
+        return false;
+    c->assumes = c->lost = false;
+    c->doubts += c->doubts < DOUBTS_MAX;
+    c->repetition = c->transaction + 1;
+    return true;
 }
 
 void contention_bypassed(struct contention *c, uint64_t stream, bool appended)

@@ -18,6 +18,9 @@ struct contention {
     bool cautious; /* it repeats one that lost despite its turn */
     /* private */
     bool repeats;
+    bool assumes;
+    int doubts;         /* the retracted assumptions */
+    int64_t repetition; /* the transaction after the latest of them */
     int64_t now, lost_at, transaction, turns, turns_left;
     struct contention_note *notes;
 };
@@ -31,6 +34,18 @@ void contention_begin(struct contention *contention, int64_t now);
  * whether the command may be buffered. */
 bool contention_admits(struct contention *contention, uint64_t stream,
                        int64_t end);
+
+/** Whether a command that has begun so many streams in a row may be assumed to
+ * begin another. */
+bool contention_trusts(const struct contention *contention, int64_t creations);
+
+/** Notes such an assumption. Returns false if this transaction may make none.
+ */
+bool contention_assume(struct contention *contention);
+
+/** Call it after a rollback. Returns whether an assumption may have caused the
+ * conflict. The next transaction then makes none. */
+bool contention_retract(struct contention *contention);
 
 /** Notes a command that was not buffered. Set `lost` first. */
 void contention_bypassed(struct contention *contention, uint64_t stream,

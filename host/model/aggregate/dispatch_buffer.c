@@ -15,7 +15,8 @@
  * its command is dispatched. No append checks such a stream if its commands
  * were rejected, failed, were undone or wrote only to other streams, so
  * `verify` reads its end again. Otherwise a withdrawal could be rejected
- * although a deposit had committed before it was dispatched.
+ * although a deposit had committed before it was dispatched. A stream that is
+ * assumed to be empty is checked in the same ways.
  */
 #include "model/aggregate/dispatch_buffer.h"
 
@@ -23,6 +24,7 @@
 #include "base/sizes.h"
 #include "driver/db/traits.h"
 #include "model/aggregate/aggregate_parts.h"
+#include "model/aggregate/creations.h"
 #include "sql_statements.h"
 #include "store/topic/events/append.h"
 
@@ -41,6 +43,7 @@ struct buffered_stream {
     size_t unused_bytes; /* see dispatch_buffer_use */
     bool continues;      /* only its first page was read */
     bool verified;       /* a write has checked `stored_end` */
+    bool assumed;        /* to be empty */
 };
 
 struct buffered_command {
@@ -227,6 +230,7 @@ static void keep(struct dispatch_buffer *b, struct arena *arena,
         events->count > 0 ? events->messages[events->count - 1].sequence : -1,
         size_of(events, snapshot),
         events->count == SIZE(AGGREGATE_PAGE_EVENTS) && !snapshot->other_code,
+        false,
         false};
     /* Only the stored events show whether such a snapshot is needed. */
     s->events.whole &= !snapshot->other_code;
@@ -288,6 +292,36 @@ enum status dispatch_buffer_read_streams(struct dispatch_buffer *b,
     return status == STATUS_OK && ntwins > 0
                ? read_streams(b, a, db, d, twins, ntwins, bytes, diag)
                : status;
+}
+
+bool dispatch_buffer_trusts(const struct dispatch_buffer *b,
+                            const struct aggregates *a,
+                            const struct aggregate_command *command)
+{
+    char twin[UUID_TEXT_LEN + 1];
+
+    /* The stream of a UUID in the other letter case needs a read anyway. */
+    return contention_trusts(&b->contention, creations_in_a_row(a, command)) &&
+           !(a->options.strict && uuid_twin(command->id, twin));
+}
+
+enum status dispatch_buffer_assume(struct dispatch_buffer *b,
+                                   struct aggregates *a, struct db *db,
+                                   const struct declaration *d,
+                                   const struct aggregate_command *command,
+                                   bool *assumed, struct diag *diag)
+{
+    const enum status status = begin(b, a, db, diag);
+
+    *assumed = status == STATUS_OK && contention_assume(&b->contention);
+    if (!*assumed)
+        return status;
+    keep(b, &a->arena, d,
+         &(struct event_stream){.id = arena_copy(&a->arena, command->id),
+                                .whole = true},
+         &(struct snapshot){.found = false});
+    b->streams[b->nstreams - 1]->assumed = true;
+    return STATUS_OK;
 }
 
 /* A single command gains nothing, and its stream may be too long to keep. */
@@ -511,7 +545,7 @@ enum status dispatch_buffer_add(struct dispatch_buffer *b, struct aggregates *a,
     struct buffered_stream *s = find_current(b, declaration, command->id);
     char id[UUID_TEXT_LEN + 1];
     struct dispatch *d;
-    bool added;
+    bool added, created;
     enum status status;
 
     uuid_format(&command->command_id, id);
@@ -536,7 +570,11 @@ enum status dispatch_buffer_add(struct dispatch_buffer *b, struct aggregates *a,
     status = aggregate_decide(a, db, copy_command(&a->arena, command, s),
                               arena_alloc(&a->arena, sizeof(*outcome)), failure,
                               &d, diag);
-    *taken = !d->needs_stored && status != STATUS_REFUSED;
+    created = status == STATUS_OK && creations_is_one(d);
+    creations_note(a, command, created);
+    /* Any other result suggests that an assumed stream has events after all. */
+    *taken = !d->needs_stored && status != STATUS_REFUSED &&
+             (created || !s->assumed || s->events.count > 0);
     *outcome = *d->outcome;
     if (!*taken)
         *failure = (struct failure){.permanent = false};

@@ -78,6 +78,18 @@ enum status dispatch_buffer_read_streams(struct dispatch_buffer *buffer,
                                          const struct text *ids, size_t count,
                                          size_t *bytes,
                                          struct diag *diag) MUST_CHECK;
+/** Whether the command has begun enough streams for dispatch_buffer_assume. */
+bool dispatch_buffer_trusts(const struct dispatch_buffer *buffer,
+                            const struct aggregates *aggregates,
+                            const struct aggregate_command *command);
+/** For a stream that it does not have: takes it to be empty without a read,
+ * unless a recent transaction has conflicted. A wrong assumption repeats the
+ * transaction, so its handlers must have no effect outside the database. */
+enum status dispatch_buffer_assume(struct dispatch_buffer *buffer,
+                                   struct aggregates *aggregates, struct db *db,
+                                   const struct declaration *declaration,
+                                   const struct aggregate_command *command,
+                                   bool *assumed, struct diag *diag) MUST_CHECK;
 /** For a stream that it has: returns the size that was read, or 0 if this
  * function has already been called for the stream. */
 size_t dispatch_buffer_use(struct dispatch_buffer *buffer,

@@ -26,8 +26,9 @@ enum status effects_unit_flush(struct db *db, int64_t time_limit,
                                struct diag *diag) MUST_CHECK;
 
 /**
- * Writes the batch's effects, if any. It sends the queue first, because only
- * here can a refused statement be traced to its handler. FAILED with *failure.
+ * Writes the batch's effects, if any. It sends the handlers' statements first,
+ * because only here can a refused one be traced to its handler. FAILED with
+ * *failure.
  * `time_limit` bounds the queued statements, in microseconds.
  */
 enum status effects_unit_send(struct effects *effects, struct db *db,

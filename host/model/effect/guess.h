@@ -17,6 +17,8 @@ struct guess_batch {
     /** Optional: returns the JSON state of the unit's saga, or TEXT_NONE. */
     struct text (*state_of)(void *arg, const struct unit *unit);
     void *arg;
+    /* Its owner repeats it, at no message's cost, after read_ahead_retract. */
+    bool may_assume;
 };
 
 struct guess {

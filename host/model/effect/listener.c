@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "model/effect/effects_unit.h"
+#include "model/effect/read_ahead.h"
 #include "model/projection/sql_projection.h"
 #include "model/sql/handler_sql.h"
 
@@ -21,8 +22,11 @@ static enum status listener_begin(void *self, struct db *db,
     struct listener *l = self;
 
     l->units = units;
-    effects_batch_begin(l->effects, sql_projection_sql(l->handlers),
-                        (struct guess_batch){.units = units, .count = count});
+    effects_batch_begin(
+        l->effects, sql_projection_sql(l->handlers),
+        (struct guess_batch){.units = units,
+                             .count = count,
+                             .may_assume = l->options.may_assume});
     return l->inner.ops->begin(l->inner.self, db, units, count, replay_epoch,
                                diag);
 }
@@ -113,6 +117,13 @@ static void listener_join(void *self, bool on)
     handler_sql_join(sql_projection_sql(l->handlers), on);
 }
 
+static bool listener_drop_cache(void *self)
+{
+    const struct listener *l = self;
+
+    return read_ahead_retract(effects_read_ahead(l->effects));
+}
+
 static void listener_end(void *self)
 {
     struct listener *l = self;
@@ -126,6 +137,7 @@ static const struct applier_ops listener_ops = {
     .keys = listener_keys,
     .shares = listener_shares,
     .join = listener_join,
+    .drop_cache = listener_drop_cache,
     .begin = listener_begin,
     .apply = listener_apply,
     .finish = listener_finish,

@@ -19,6 +19,7 @@ struct listener_options {
     struct db *db;
     struct effects_options effects;
     int64_t time_limit; /* microseconds that queued statements may take */
+    bool may_assume;    /* see struct guess_batch */
 };
 
 /** Everything in `options` is borrowed and must outlive the listener. */

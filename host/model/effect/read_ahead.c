@@ -33,7 +33,7 @@ struct read_ahead {
     struct map places;  /* table and key -> index in `models` */
     struct model *models;
     struct buffer key;
-    int uses_max;
+    bool unconfined;
 
     struct dispatch_buffer commands;
     size_t call_first; /* the running call's first command */
@@ -45,7 +45,7 @@ struct read_ahead *read_ahead_new(struct db *db, bool unconfined)
     struct read_ahead *r = mem_alloc(sizeof(*r));
 
     r->db = db;
-    r->uses_max = unconfined ? 1 : USES_MAX;
+    r->unconfined = unconfined;
     return r;
 }
 
@@ -77,6 +77,11 @@ static void forget(struct read_ahead *r)
     forget_models(r);
     dispatch_buffer_clear(&r->commands);
     r->call_first = 0;
+}
+
+bool read_ahead_is_lone(const struct read_ahead *r)
+{
+    return r->batch.count < 2;
 }
 
 bool read_ahead_has_commands(const struct read_ahead *r)
@@ -299,7 +304,7 @@ enum status read_ahead_model(struct read_ahead *r, const char *table,
     }
     model = &r->models[place];
     model->uses = model->call == r->call ? model->uses + 1 : 1;
-    *done = model->uses <= r->uses_max;
+    *done = model->uses <= (r->unconfined ? 1 : USES_MAX);
     *state = model->state;
     model->call = r->call;
     return STATUS_OK;
@@ -403,6 +408,20 @@ static enum status read_id(struct read_ahead *r, struct aggregates *aggregates,
                                     g->count, diag);
 }
 
+/* A wrong assumption gives the handler a wrong result, on which it must not act
+ * outside the database. Only a server has round trips to save. */
+static bool may_assume(const struct read_ahead *r)
+{
+    return r->batch.may_assume && !r->unconfined &&
+           !handler_sql_ever_blocked(r->sql) &&
+           (db_abilities(r->db) & DB_CAN_MANY_HOSTS) != 0;
+}
+
+bool read_ahead_retract(struct read_ahead *r)
+{
+    return contention_retract(&r->commands.contention);
+}
+
 enum status read_ahead_dispatch(struct read_ahead *r,
                                 struct aggregates *aggregates,
                                 const struct declaration *declaration,
@@ -416,11 +435,15 @@ enum status read_ahead_dispatch(struct read_ahead *r,
         .delivery = delivery, .wanted = lacks_stream, .arg = &target};
     struct guess ids = streams;
     enum status status;
-    bool admits, current;
+    const bool lone = read_ahead_is_lone(r);
+    bool admits, current = false;
     size_t before;
 
     *done = false;
-    if (!applies(r) || r->batch.count < 2)
+    if (!applies(r))
+        return STATUS_OK;
+    if (lone && !(may_assume(r) &&
+                  dispatch_buffer_trusts(&r->commands, aggregates, command)))
         return STATUS_OK;
     status = handler_sql_ahead(r->sql, diag);
     if (status != STATUS_OK)
@@ -431,7 +454,14 @@ enum status read_ahead_dispatch(struct read_ahead *r,
         return handler_sql_ahead_done(r->sql, status, diag);
     if (handler_sql_call_has_unsent(r->sql))
         dispatch_buffer_follow_rows(&r->commands, r->db);
-    status = read_stream(r, aggregates, &streams, command->id, &current, diag);
+    if (!lone)
+        status = read_stream(r, aggregates, &streams, command->id, &current,
+                             diag);
+    else if (lacks_stream(&streams, command->id))
+        status = dispatch_buffer_assume(&r->commands, aggregates, r->db,
+                                        declaration, command, &admits, diag);
+    if (!admits)
+        return handler_sql_ahead_done(r->sql, status, diag);
     if (status == STATUS_OK && command->has_command_id)
         status = read_id(r, aggregates, &ids, &command->command_id, diag);
     if (status != STATUS_OK)

@@ -54,6 +54,12 @@ enum status read_ahead_bypass(struct read_ahead *r,
                               struct failure *failure,
                               struct diag *diag) MUST_CHECK;
 
+/** Call it after a rollback. Returns whether the batch may have conflicted only
+ * because it took a stream to be empty. Its repetition reads the stream. */
+bool read_ahead_retract(struct read_ahead *r);
+
+/** Whether the batch has one message. */
+bool read_ahead_is_lone(const struct read_ahead *r);
 bool read_ahead_has_commands(const struct read_ahead *r);
 /** Writes the remaining commands. *appended tells whether any command of the
  * batch had events. */

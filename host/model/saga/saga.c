@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "engine/rows/deadline.h"
 #include "model/effect/effect_note.h"
+#include "model/effect/read_ahead.h"
 #include "model/handler_unit.h"
 #include "model/manifest_kind.h"
 #include "model/saga/saga_association_store.h"
@@ -389,6 +390,13 @@ static void saga_join(void *self, bool on)
     handler_sql_join(s->batch.sql, on);
 }
 
+static bool saga_drop_cache(void *self)
+{
+    const struct saga *s = self;
+
+    return read_ahead_retract(effects_read_ahead(s->batch.effects));
+}
+
 static void saga_end(void *self)
 {
     struct saga *s = self;
@@ -404,6 +412,7 @@ static const struct applier_ops saga_ops = {
     .keys = saga_keys,
     .shares = saga_shares,
     .join = saga_join,
+    .drop_cache = saga_drop_cache,
     .begin = saga_begin,
     .apply = saga_apply,
     .finish = saga_finish,

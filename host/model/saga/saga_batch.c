@@ -88,8 +88,9 @@ void saga_batch_begin(struct saga_batch *b, const struct unit *units,
     map_clear(&b->request_ids);
     b->requests = NULL;
     arena_reset(&b->arena);
-    effects_batch_begin(b->effects, b->sql,
-                        (struct guess_batch){units, count, 0, state_of, b});
+    effects_batch_begin(
+        b->effects, b->sql,
+        (struct guess_batch){units, count, 0, state_of, b, true});
     saga_deadlines_batch_begin(b->deadlines);
     handler_sql_batch_begin(b->sql, true);
 }
