@@ -215,3 +215,49 @@ dialect.only("postgres", function(database)
     assert.equal(41 - 32, together)
   end)
 end)
+
+dialect.only("mysql", function(database)
+  local app
+
+  -- Another owner has the lease, so only the commands move the mark.
+  local function prepare(mark)
+    app = create(database, "notify = false")
+    app:ok("run", "--until-idle")
+    app:append { ask "a", { type = "Other" } }
+    app.db:command(([[UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = %d, lease_owner = 'other',
+      lease_expires_at = UTC_TIMESTAMP(6) + INTERVAL 59 SECOND WHERE topic_name = 'event-store']]):format(mark))
+  end
+
+  after_each(function() app:close() end)
+
+  it("the commit of a dispatch moves the mark over its events", function()
+    prepare(2)
+    local proxied = proxy.start(app, {})
+    app:ok("run", "--until-idle", "--database", proxied.url)
+    assert.equal("3", app.db:value(MARK))
+    for _, event in ipairs(proxied:trace()) do
+      assert.is_nil((event.statement or ""):find "AND high_water_mark < ", "the mark took a commit of its own")
+    end
+  end)
+
+  it("a dispatch does not wait for the row of the mark", function()
+    prepare(2)
+    local held = app.db:hold "BEGIN; SELECT 1 FROM HIGH_WATER_MARK_STORE WHERE topic_name = 'event-store' FOR UPDATE;"
+    local host = await.running(app, "run", "--workers", "1")
+    await.value(host, app.db, "SELECT count(*) FROM results", 1)
+    assert.equal("2", app.db:value(MARK))
+    held.release()
+  end)
+
+  it("the commit of a dispatch does not lock a mark that other processes have to move", function()
+    prepare(1)
+    local proxied = proxy.start(app, {})
+    app:ok("run", "--until-idle", "--database", proxied.url)
+    local statement
+    for _, event in ipairs(proxied:trace()) do
+      statement = statement or (event.statement or ""):match "^SELECT count%(%*%) INTO.*"
+    end
+    app.db:hold("SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN; " .. statement:gsub("%?", "1") .. ";")
+    assert.equal("3", app.db:value(MARK .. " FOR UPDATE SKIP LOCKED"))
+  end)
+end)

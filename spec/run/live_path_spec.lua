@@ -75,7 +75,29 @@ dialect.only("postgres", function(database)
   end)
 end)
 
+-- Each step is in another stream, so the two workers take turns. A step outlasts the shortest gap between wakeups.
+local CHAIN = [[local m = require "moontide"
+return {
+  m.aggregate "link" { apply = { Linked = function() end },
+    commands = { link = function(_, args) return m.event("Linked", args) end } },
+  m.listener "chain" { start = "beginning", on = { Linked = function(event, ctx)
+    ctx:query "SELECT sleep(0.002)"
+    if event.payload.n > 1 then ctx:dispatch("link", "l" .. event.position, "link", { n = event.payload.n - 1 }) end
+  end } },
+}]]
+
 dialect.only("mysql", function(database)
+  it("a worker's append wakes the host's other workers without a poll", function()
+    local app = application.new { database = database, handlers = { ["chain.lua"] = CHAIN } }
+    finally(function() app:close() end)
+    app:configure 'workers = 2, poll = { max_interval = "1h" }'
+    app:append { { aggregate_type = "link", aggregate_id = "first", type = "Linked", payload = '{"n":300}' } }
+    -- Each poll of the supervisor now waits for the other mark until its lock times out.
+    app.db:execute "UPDATE EVENT_CAPTURE_GLOBAL_POSITION SET val = val + 1"
+    app.db:hold "BEGIN; SELECT 1 FROM HIGH_WATER_MARK_STORE WHERE topic_name = 'event-capture' FOR UPDATE;"
+    await.value(await.running(app, "run"), app.db, "SELECT count(*) FROM EVENT_STORE", 300)
+  end)
+
   it("a host polls the marks after each of its own HTTP writes", function()
     local app = create(database, 'poll = { max_interval = "1h" }')
     finally(function() app:close() end)

@@ -28,6 +28,7 @@ static const struct channel_rule rules[] = {
     {CHANNEL_ERROR, CHANNEL_WORKER, STATUS_STOPPED, STATUS_CONFLICT,
      DIAG_MESSAGE_SIZE},
     {CHANNEL_WELL, CHANNEL_WORKER, 0, 0, 0},
+    {CHANNEL_WROTE, CHANNEL_WORKER, 0, HIGH_WATER_MARK_ALL, 0},
     {CHANNEL_STOP, CHANNEL_SUPERVISOR, 0, 0, 0},
     {CHANNEL_WAKE, CHANNEL_SUPERVISOR, 0, HIGH_WATER_MARK_ALL, 0},
     {CHANNEL_SWITCH, CHANNEL_SUPERVISOR, 0, CHANNEL_SWITCH_ALL,
@@ -110,6 +111,16 @@ enum status channel_send(int fd, const struct channel_message *message,
     }
     buffer_free(&frame);
     return status;
+}
+
+/* A Unix socket takes such a short frame whole or not at all. */
+void channel_hint(int fd, enum channel_type type, int64_t number)
+{
+    struct buffer frame = BUFFER_EMPTY;
+
+    channel_write(&frame, &(struct channel_message){type, number, TEXT_NONE});
+    (void)send(fd, frame.data, frame.len, MSG_NOSIGNAL | MSG_DONTWAIT);
+    buffer_free(&frame);
 }
 
 /* --- reading ------------------------------------------------------------- */

@@ -33,6 +33,7 @@ enum channel_type {
     CHANNEL_LOADED = 6, /* a script check succeeded */
     CHANNEL_ERROR = 7,  /* database unavailable; enum status, reason */
     CHANNEL_WELL = 8,   /* database available again */
+    CHANNEL_WROTE = 9,  /* appended messages; the set of marks that it moved */
     /* From the supervisor. */
     CHANNEL_STOP = 16, /* finish the current batch and exit */
     CHANNEL_WAKE = 17, /* poll now; the set of marks that have moved */
@@ -77,6 +78,9 @@ void channel_write(struct buffer *out, const struct channel_message *message);
  * gone. */
 enum status channel_send(int fd, const struct channel_message *message,
                          struct diag *diag) MUST_CHECK;
+
+/** Sends a frame without text, unless there is no room or no receiver. */
+void channel_hint(int fd, enum channel_type type, int64_t number);
 
 /** Adds received bytes. */
 void channel_reader_add(struct channel_reader *reader, const void *bytes,

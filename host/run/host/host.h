@@ -57,6 +57,10 @@ struct host_options {
      * can log it once for all workers. With NULL, the host logs it. */
     void (*error)(void *arg, const struct diag *why);
     void *error_arg;
+    /** Optional. Called after this host has appended messages that no
+     * notification announces. `marks` is as for host_marks_moved, and has the
+     * marks that it has seen move since. It must not block. */
+    void (*wrote)(unsigned marks);
 };
 
 /** Registers the consumers, and retries those halted with APPLY_ERROR unless

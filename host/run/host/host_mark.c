@@ -227,9 +227,22 @@ static enum status poll_mark(struct host *host, struct host_topic *topic,
     return status;
 }
 
+/* On a server without notifications, the other workers would find the new
+ * messages only after the supervisor's next poll. */
+static void report_write(const struct host *host, bool moved)
+{
+    if (host->options.wrote != NULL && host->app->settings->notify &&
+        (db_abilities(host->app->db) & (DB_CAN_NOTIFY | DB_CAN_MANY_HOSTS)) ==
+            DB_CAN_MANY_HOSTS)
+        host->options.wrote(moved ? 1U << HIGH_WATER_MARK_EVENTS : 0);
+}
+
 enum status host_advance_marks(struct host *host, struct diag *diag)
 {
-    const bool appended = mark_follow_take(&host->env.topics);
+    const struct high_water_mark *events = &host->topics[0]->watch.mark;
+    const int64_t before = events->mark;
+    bool wrote;
+    const bool appended = mark_follow_take(&host->env.topics, &wrote);
     enum status status = STATUS_OK;
 
     if (appended)
@@ -270,6 +283,8 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
         if (status == STATUS_OK)
             status = host_hold_mark(host, topic, previous, diag);
     }
+    if (wrote)
+        report_write(host, appended && events->mark > before);
     if (!host->options.supervised)
         wal_growth_watch_poll(&host->wal_growth, host->app);
     return status;

@@ -61,11 +61,8 @@ static void on_ended(uv_process_t *process, int64_t code, int number)
 
 static void on_wrote(uv_signal_t *handle, int number)
 {
-    const struct supervisor *supervisor = handle->data;
-
     (void)number;
-    if (supervisor->maintenance != NULL && !supervisor->maintenance_ended)
-        maintenance_expect_messages(supervisor->maintenance);
+    supervisor_wrote(handle->data, NULL, 0);
 }
 
 static void spawn(uv_timer_t *timer)

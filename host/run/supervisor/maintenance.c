@@ -22,6 +22,8 @@
 #define RETRY_FIRST_US (CLOCK_SECOND / 20)
 #define RETRY_CAP_US   (5 * CLOCK_SECOND)
 
+#define WAKE_GAP_US (CLOCK_SECOND / 1000)
+
 struct dead_list {
     struct dead_worker *items;
     size_t count;
@@ -135,6 +137,13 @@ void maintenance_expect_messages(struct maintenance *maintenance)
     maintenance->expects = true;
     pthread_mutex_unlock(&maintenance->mutex);
     ask(maintenance);
+}
+
+int64_t maintenance_wake_gap(const struct maintenance *maintenance)
+{
+    const int64_t gather = mark_keeper_gather(&maintenance->marks);
+
+    return gather > WAKE_GAP_US ? gather : WAKE_GAP_US;
 }
 
 void maintenance_stop(struct maintenance *maintenance)

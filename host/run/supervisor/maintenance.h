@@ -78,8 +78,11 @@ void maintenance_record(struct maintenance *maintenance,
 void maintenance_stop(struct maintenance *maintenance);
 void maintenance_close(struct maintenance *maintenance);
 
-/** Reports that the HTTP server may have appended messages. */
+/** Reports that a process of this host may have appended messages. */
 void maintenance_expect_messages(struct maintenance *maintenance);
+
+/** The shortest time between two wakeups for marks that workers have moved. */
+int64_t maintenance_wake_gap(const struct maintenance *maintenance);
 
 /** Reports how many consumers the live scripts declare. */
 void maintenance_set_consumers(struct maintenance *maintenance, size_t count);

@@ -179,15 +179,37 @@ static void record_exit(struct supervisor *supervisor,
     maintenance_record_exit(supervisor->maintenance, &dead);
 }
 
-static void on_moved(void *arg, unsigned marks)
+static void wake_workers(struct supervisor *supervisor,
+                         const struct worker_process *except, unsigned marks)
 {
-    struct supervisor *supervisor = arg;
-
     for (int i = 0; i < supervisor->nworkers; i++) {
-        if (supervisor->workers[i].phase == WORKER_RUNNING)
-            worker_process_notify(&supervisor->workers[i], CHANNEL_WAKE, marks,
-                                  "");
+        struct worker_process *worker = &supervisor->workers[i];
+
+        if (worker->phase == WORKER_RUNNING && worker != except)
+            worker_process_notify(worker, CHANNEL_WAKE, marks, "");
     }
+}
+
+static void on_moved(void *supervisor, unsigned marks)
+{
+    wake_workers(supervisor, NULL, marks);
+}
+
+/* Each wakeup makes the workers run a round, so one that follows another too
+ * soon is left to the poll. */
+void supervisor_wrote(struct supervisor *supervisor,
+                      const struct worker_process *writer, unsigned marks)
+{
+    const int64_t now = clock_monotonic();
+
+    if (supervisor->maintenance == NULL || supervisor->maintenance_ended)
+        return;
+    if (marks != 0 && now - supervisor->relayed_at >=
+                          maintenance_wake_gap(supervisor->maintenance)) {
+        supervisor->relayed_at = now;
+        wake_workers(supervisor, writer, marks);
+    }
+    maintenance_expect_messages(supervisor->maintenance);
 }
 
 static void start_maintenance(struct supervisor *supervisor)

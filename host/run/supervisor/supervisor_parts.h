@@ -44,6 +44,7 @@ struct supervisor {
     struct outage outage; /* database errors reported by workers */
     char logged[DIAG_MESSAGE_SIZE]; /* the last logged worker failure */
     int64_t logged_at;              /* monotonic */
+    int64_t relayed_at;             /* monotonic; see supervisor_wrote */
 };
 
 /** Called when a worker reports that it is ready. */
@@ -61,6 +62,12 @@ void supervisor_worker_gone(struct supervisor *supervisor,
 void supervisor_worker_error(struct supervisor *supervisor,
                              struct worker_process *worker,
                              const struct channel_message *error);
+
+/** Called when a worker, or with NULL the HTTP server, has appended messages.
+ * It wakes the other workers if the writer has moved `marks`, and otherwise
+ * only brings the next poll forward. */
+void supervisor_wrote(struct supervisor *supervisor,
+                      const struct worker_process *writer, unsigned marks);
 
 /**
  * Begins a clean shutdown. `diag` is the error that caused it, or NULL if the

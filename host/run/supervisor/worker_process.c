@@ -174,6 +174,9 @@ static void take_message(struct worker_process *worker,
                                 message->type == CHANNEL_ERROR ? message
                                                                : NULL);
         break;
+    case CHANNEL_WROTE:
+        supervisor_wrote(worker->supervisor, worker, (unsigned)message->number);
+        break;
     case CHANNEL_SWITCHED:
     case CHANNEL_KEPT:
         reloader_worker_answer(worker->supervisor->reloader, worker, message);

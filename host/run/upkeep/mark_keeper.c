@@ -37,6 +37,11 @@ void mark_keeper_set_consumers(struct mark_keeper *keeper, size_t count)
     keeper->gather_us = us < GATHER_MAX_US ? us : GATHER_MAX_US;
 }
 
+int64_t mark_keeper_gather(const struct mark_keeper *keeper)
+{
+    return keeper->gather_us;
+}
+
 /* A notified event may become visible only a moment later, so a notification
  * also resets the poll interval. */
 void mark_keeper_notified(struct mark_keeper *keeper)

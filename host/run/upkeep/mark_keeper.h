@@ -31,6 +31,9 @@ void mark_keeper_forget(struct mark_keeper *keeper);
  * thread. */
 void mark_keeper_set_consumers(struct mark_keeper *keeper, size_t count);
 
+/** That spacing, in microseconds. Safe on any thread. */
+int64_t mark_keeper_gather(const struct mark_keeper *keeper);
+
 /** Call it when the database has announced new messages. */
 void mark_keeper_notified(struct mark_keeper *keeper);
 

@@ -222,6 +222,11 @@ static void report_error(void *arg, const struct diag *why)
     (void)!channel_send(WORKER_CHANNEL_FD, &message, &gone);
 }
 
+static void report_write(unsigned marks)
+{
+    channel_hint(WORKER_CHANNEL_FD, CHANNEL_WROTE, marks);
+}
+
 /* --- lifecycle ------------------------------------------------------------ */
 
 static enum status notify_ready(const struct application *app,
@@ -252,6 +257,7 @@ static enum status run_host(struct application *app,
         .between = follow_orders,
         .between_arg = worker,
         .error = report_error,
+        .wrote = report_write,
     };
     struct diag close_diag = {.status = STATUS_OK};
     struct host *host;

@@ -4,29 +4,51 @@
 #include "sql_statements.h"
 #include "store/topic/topic_parts.h"
 
+void mark_follow_note(struct mark_follow *follow, int64_t position)
+{
+    if (!follow->appended)
+        follow->after = position - 1;
+    follow->appended = follow->wrote = true;
+}
+
+static enum status follow_append(struct db *db, int64_t after,
+                                 struct diag *diag)
+{
+    const enum status status = db_write(
+        db, SQL(MARK_FOLLOW_HOLD, db_integer(after)), diag);
+
+    return status == STATUS_OK
+               ? db_write(db, DB_BIND(SQL_MARK_FOLLOW_APPEND), diag)
+               : status;
+}
+
 enum status mark_follow_queue(const struct topics *topics, struct db *db,
                               struct diag *diag)
 {
     struct topic *topic = topics_find(topics, TOPIC_EVENT_STORE);
 
-    if (topic == NULL || !topic->appended)
+    if (topic == NULL || !topic->follow.appended)
         return STATUS_OK;
-    topic->appended = false;
-    topic->followed = true;
+    topic->follow.appended = false;
+    topic->follow.followed = true;
+    if ((db_abilities(db) & DB_CAN_MANY_HOSTS) == 0)
+        return STATUS_OK;
     if ((db_abilities(db) & DB_CAN_SEQUENCE) == 0)
-        return STATUS_OK;
+        return follow_append(db, topic->follow.after, diag);
     return db_write(db,
                     SQL(MARK_FOLLOW, db_null(), db_integer(0),
                         db_integer(SIZE(MARK_FOLLOW_POSITIONS))),
                     diag);
 }
 
-bool mark_follow_take(const struct topics *topics)
+bool mark_follow_take(const struct topics *topics, bool *wrote)
 {
-    struct topic *topic = topics_find(topics, TOPIC_EVENT_STORE);
-    const bool followed = topic->followed;
+    struct topic *events = topics_find(topics, TOPIC_EVENT_STORE);
+    struct topic *capture = topics_find(topics, TOPIC_EVENT_CAPTURE);
+    const bool followed = events->follow.followed;
 
-    topic->followed = false;
+    *wrote = events->follow.wrote || capture->follow.wrote;
+    events->follow = capture->follow = (struct mark_follow){.wrote = false};
     return followed;
 }
 

@@ -9,6 +9,7 @@
 #include "base/map.h"
 #include "driver/db/catalog.h"
 #include "store/schema/names.h"
+#include "store/topic/mark_follow.h"
 #include "store/topic/message.h"
 #include "store/topic/topic.h"
 
@@ -105,8 +106,8 @@ struct topic {
     const char *label; /* identifies its rows in a shared table */
     char *dialect;
     int partitions;
-    bool mark_checked;          /* the first append checks the mark */
-    bool appended, followed;    /* see store/topic/mark_follow.h */
+    bool mark_checked; /* the first append checks the mark */
+    struct mark_follow follow;
     struct topic_table *tables; /* [0] is the shared table */
     size_t ntables;
     struct map own; /* aggregate type -> index of its own table */

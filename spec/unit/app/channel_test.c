@@ -18,6 +18,7 @@
 static const struct channel_message from_worker[] = {
     {CHANNEL_READY, 3, {"postgresql://x@h/d", 18}},
     {CHANNEL_FAILED, STATUS_CONFIG, {"handlers/a.lua:3: \xc3\xa9", 20}},
+    {CHANNEL_WROTE, 1, {"", 0}},
     {CHANNEL_STOPPED, 0, {"", 0}},
 };
 
@@ -155,6 +156,7 @@ static void what_no_worker_sends_is_refused(void **state)
     refused(9, CHANNEL_FAILED, STATUS_STOPPED - 1, "", 0);
     refused(9, CHANNEL_FAILED, INT64_MIN, "", 0);
     refused(9, CHANNEL_STOPPED, 1, "", 0);
+    refused(9, CHANNEL_WROTE, INT64_MAX, "", 0);
     refused(10, CHANNEL_STOPPED, 0, "x", 1);
     refused(10, CHANNEL_READY, 0, "\xff", 1);
     refused(9 + 5000, CHANNEL_READY, 0, large, 5000);
@@ -218,6 +220,29 @@ static void a_message_goes_through_a_socket_and_its_loss_is_told(void **state)
     channel_reader_free(&reader);
 }
 
+static void a_hint_is_dropped_whole_if_the_socket_is_full(void **state)
+{
+    enum { HINTS = 20000 };
+    const struct channel_message hint = {CHANNEL_WROTE, 1, {"", 0}};
+    struct channel_reader reader = {.start = 0};
+    size_t received = 0;
+    char bytes[13];
+    int ends[2];
+
+    (void)state;
+    assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, ends), 0);
+    for (int i = 0; i < HINTS; i++)
+        channel_hint(ends[0], hint.type, hint.number);
+    close(ends[0]);
+    for (ssize_t n; (n = read(ends[1], bytes, sizeof(bytes))) > 0; received++) {
+        channel_reader_add(&reader, bytes, (size_t)n);
+        expect(&reader, &hint);
+    }
+    assert_in_range(received, 1, HINTS - 1);
+    close(ends[1]);
+    channel_reader_free(&reader);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -226,6 +251,7 @@ int main(void)
         cmocka_unit_test(what_no_worker_sends_is_refused),
         cmocka_unit_test(a_text_that_is_too_long_is_cut_between_characters),
         cmocka_unit_test(a_message_goes_through_a_socket_and_its_loss_is_told),
+        cmocka_unit_test(a_hint_is_dropped_whole_if_the_socket_is_full),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

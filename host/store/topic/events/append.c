@@ -44,7 +44,9 @@ static enum status append_once(struct event_store *store, struct db *db,
         status = append_stream_confirm(&call, diag);
     if (status == STATUS_OK)
         status = append_closing_list(&call, diag);
-    store->topic.appended |= status == STATUS_OK && call.nnew > 0;
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (append_is_new(&call.items[i]))
+            mark_follow_note(&store->topic.follow, results[i].position);
     /* The conflict may come from tags that another program has declared. */
     if (status == STATUS_CONFLICT)
         event_tags_expect(store);

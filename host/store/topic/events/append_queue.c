@@ -163,6 +163,7 @@ enum status append_queue(struct event_store *store, struct db *db,
                      : queue_with_counter(&call, diag);
     if (status == STATUS_OK && options->notify)
         status = notify_send(db, diag);
-    store->topic.appended |= status == STATUS_OK;
+    if (status == STATUS_OK)
+        mark_follow_note(&store->topic.follow, results->position);
     return status;
 }

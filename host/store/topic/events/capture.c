@@ -85,5 +85,8 @@ enum status capture_append(struct capture *capture, struct db *db,
 
     for (size_t i = 0; i < count && status == STATUS_OK; i++)
         results[i].sequence = MESSAGE_NO_SEQUENCE;
-    return status == STATUS_OK ? append_call_write(&call, diag) : status;
+    if (status == STATUS_OK)
+        status = append_call_write(&call, diag);
+    capture->topic.follow.wrote |= status == STATUS_OK && call.nnew > 0;
+    return status;
 }
