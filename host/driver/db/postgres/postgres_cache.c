@@ -224,7 +224,7 @@ static enum status make_ready(struct db_session *session, int place,
     return status;
 }
 
-/* Sends a statement unprepared, because no cache slot is free. */
+/* Sends a statement unprepared, without a cache slot. */
 static enum status send_uncached(struct db_session *session,
                                  const struct db_sql *sql,
                                  const struct postgres_params *params,
@@ -264,7 +264,8 @@ enum status postgres_cache_send(struct db_session *session,
                                       session->host_tables, diag);
         if (status != STATUS_OK)
             return status;
-        place = oldest(session);
+        /* A DEALLOCATE before it would begin a transaction. */
+        place = sql->alone ? -1 : oldest(session);
         if (place < 0)
             return send_uncached(session, sql, params, binary, item, diag);
         fill(&session->cache.places[place], sql, params);
