@@ -11,6 +11,8 @@
 #include "app/ops/read/op_read_models.h"
 #include "app/ops/read/op_tags.h"
 #include "app/ops/replay/op_diff.h"
+#include "app/status/status_part.h"
+#include "run/host/host_indexes.h"
 
 extern const struct op op_dead_letter_groups[], op_dead_letters[], op_close[],
     op_sagas[], op_saga_actions[], op_saga_resolve[], op_declarations[],
@@ -18,7 +20,11 @@ extern const struct op op_dead_letter_groups[], op_dead_letters[], op_close[],
 extern const struct feature outbox_feature, inbox_feature, jobs_feature,
     archive_feature, erasure_feature, query_feature, notes_feature;
 
+extern const struct status_part status_indexes_part;
+
 static const struct feature core = {
+    .tasks = (const struct host_task *const[]){&host_indexes_task, NULL},
+    .status = &status_indexes_part,
     .ops = (const struct op *const[]){op_consumers,
                                       op_dead_letters,
                                       op_deadlines,

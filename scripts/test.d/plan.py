@@ -66,7 +66,7 @@ def model(dialect: str, preset: str, log: Log) -> Outcome:
 def batch_model(dialect: str, log: Log) -> Outcome:
     return count_summary(*log.run(["scripts/model", "--database", dialect, "--seed", commit.seed(),
                                    "--features", "batches", "command_emits", "creations",
-                                   "shared_queries"],
+                                   "owed_indexes", "shared_queries"],
                                   env=log.servers()))
 
 

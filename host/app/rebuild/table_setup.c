@@ -1,6 +1,7 @@
 #include "app/rebuild/table_setup.h"
 
 #include "app/declared_table.h"
+#include "app/rebuild/owed_tables.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/rebuild_trial.h"
 #include "app/tables_files.h"
@@ -116,8 +117,12 @@ static enum status create_declared(struct work *w, const struct declaration *d,
         return STATUS_OK;
     }
     status = table_swap_exists(w->db, d->table, &exists, diag);
-    if (status != STATUS_OK || exists ||
-        declared_table_create(w->setup->app->db, d, diag) == STATUS_OK)
+    if (status != STATUS_OK || exists)
+        return status;
+    status = w->setup->owes
+                 ? owed_tables_create(w->db, w->setup->script, d, diag)
+                 : declared_table_create(w->db, d, diag);
+    if (status == STATUS_OK)
         return status;
     w->setup->failed = d;
     return diag_wrap(diag, "projection \"%s\": cannot create table \"%s\"",

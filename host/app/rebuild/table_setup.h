@@ -26,6 +26,7 @@ struct table_setup {
     bool typed;             /* creates the tables of new typed events */
     bool renames;           /* applies app/rebuild/projection_rename.h */
     bool defers; /* leaves the renames for later if a table is in use */
+    bool owes;   /* may leave indexes for later; see owed_tables.h */
     const struct declaration *failed; /* set with an error, if it has one */
 };
 

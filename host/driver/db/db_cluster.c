@@ -16,3 +16,9 @@ enum status db_cluster_check_engine(const struct db *db, struct diag *diag)
                     "one primary, and read this database as a source",
                     name);
 }
+
+bool db_cluster_builds_online(const struct db *db)
+{
+    return db->session != NULL && db->driver->builds_online != NULL &&
+           db->driver->builds_online(db->session);
+}

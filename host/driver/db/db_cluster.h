@@ -23,4 +23,9 @@ static inline bool db_cluster_is_conflict(const struct diag *diag)
 enum status db_cluster_check_engine(const struct db *db,
                                     struct diag *diag) MUST_CHECK;
 
+/** Whether a second connection can create an index for any length of time,
+ * while the other sessions continue. A pooler would apply the role's
+ * timeouts, and keep no lock of the session. */
+bool db_cluster_builds_online(const struct db *db);
+
 #endif

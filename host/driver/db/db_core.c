@@ -2,6 +2,7 @@
 
 #include "driver/db/db_on_commit.h"
 #include "driver/db/db_script_limit.h"
+#include "driver/db/db_script_watch.h"
 
 /* --- the end of a call ------------------------------------------------------
  */
@@ -64,6 +65,7 @@ enum status db_core_record_status(struct db *db, enum status status,
             clash.constraint);
     }
     db->race_failed = false;
+    status = db_script_watch_judge(db, status, diag);
     db_core_blame(DB_HOST, status, diag);
     db_patience_record(db, diag);
     if (status == STATUS_LOST)
@@ -169,6 +171,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
         return status;
     if (db_patience_check(db, sql, diag) != STATUS_OK)
         return db_core_record_status(db, diag->status, diag);
+    db_script_watch_show(db, sql->origin);
     if (!sql->reads)
         db_core_writes(db);
     phase = db_meter_begin(db);

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "driver/db/db_core.h"
+#include "driver/db/db_script_watch.h"
 
 void db_script_limit(struct db *db, int64_t limit_us)
 {
@@ -16,13 +17,14 @@ static bool is_of_script(const struct db_queued *item)
 
 bool db_script_limit_begin(struct db *db)
 {
-    if (db->script_limit == 0 || db->deadline != 0)
-        return false;
     for (size_t i = 0; i < db->queue.count; i++) {
-        if (is_of_script(&db->queue.items[i])) {
-            db_deadline(db, clock_monotonic() + db->script_limit);
-            return true;
-        }
+        if (!is_of_script(&db->queue.items[i]))
+            continue;
+        db_script_watch_show(db, DB_SCRIPT);
+        if (db->script_limit == 0 || db->deadline != 0)
+            return false;
+        db_deadline(db, clock_monotonic() + db->script_limit);
+        return true;
     }
     return false;
 }

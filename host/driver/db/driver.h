@@ -190,6 +190,8 @@ struct db_driver {
     /** The server's number for the session, or 0 if a pooler hides it.
      * Optional: NULL without the statement lock_holder. */
     int64_t (*session_id)(const struct db_session *session);
+    /** Optional; see db_cluster_builds_online. */
+    bool (*builds_online)(const struct db_session *session);
     /** Optional: for a driver that waits for locks itself, and so can measure
      * those waits. `meter` may be NULL. */
     void (*meter)(struct db_session *session, struct meter *meter);
@@ -305,7 +307,7 @@ static inline int64_t driver_probe_interval(int64_t deadline, int64_t silence,
 {
     int64_t share = (deadline - now) / 8;
 
-    if (deadline == 0)
+    if (deadline == 0 || share > silence)
         return silence;
     return share > DRIVER_PROBE_SOONEST_US ? share : DRIVER_PROBE_SOONEST_US;
 }

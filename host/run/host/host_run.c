@@ -1,6 +1,7 @@
 #include "engine/step/fire_schedule.h"
 #include "engine/step/retry_turn.h"
 #include "run/host/host_deadlines.h"
+#include "run/host/host_indexes.h"
 #include "run/host/host_parts.h"
 #include "store/topic/notify.h"
 
@@ -207,7 +208,7 @@ enum status host_drain(struct host *host, struct host_progress *progress,
             progress->idle = false;
         }
         if (status == STATUS_OK && progress->idle &&
-            !host_tables_are_idle(host)) {
+            !(host_tables_are_idle(host) && host_indexes_are_idle(host))) {
             (void)host_wait(host, OTHERS_PAUSE_US);
             progress->idle = false;
         }

@@ -5,6 +5,7 @@
 #include "base/system.h"
 #include "driver/db/traits.h"
 #include "engine/step/checkpoint_cache.h"
+#include "run/host/host_indexes.h"
 #include "run/host/host_parts.h"
 #include "store/schema/table_swap.h"
 
@@ -445,8 +446,12 @@ static enum status save_shadow(struct host *host, const struct shadow_watch *w,
     return status;
 }
 
+/* A switch waits for owed indexes, because a rollback would use that table. */
 static bool may_step(const struct host *host, const struct shadow_watch *w)
 {
+    if (w->stored.phase == SHADOW_BUILDING &&
+        host_indexes_are_owed(host, w->declared->table))
+        return false;
     return consumer_time(&host->env) >= w->retry_at &&
            host->app->settings->schema_create;
 }

@@ -14,7 +14,7 @@ NAMES = sorted(path.stem for path in (product.HERE / "features").glob("*.lua"))
 REAL_TIME = ["sources"]  # a source has a thread of its own, which needs the real clock
 DEFAULT = [name for name in NAMES if name not in REAL_TIME]
 # The other features use SQLite.
-ON_SERVERS = ["batches", "command_emits", "creations", "shared_queries"]
+ON_SERVERS = ["batches", "command_emits", "creations", "owed_indexes", "shared_queries"]
 WORDS = [f"w{number}" for number in range(30)]  # kit.word takes these in turn
 
 

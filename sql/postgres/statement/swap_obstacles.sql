@@ -4,6 +4,7 @@ SELECT pg_describe_object(d.classid, d.objid, 0)
   FROM pg_depend AS d JOIN pg_class AS t
     ON (d.refclassid, d.refobjid) IN (('pg_class'::regclass, t.oid), ('pg_type'::regclass, t.reltype))
  WHERE t.oid = @table_oid(?1) AND d.deptype <> 'i'
+   AND NOT (d.classid = 'pg_statistic_ext'::regclass AND d.objid IN (SELECT oid FROM @owed_indexes AS m))
    AND NOT (d.classid = 'pg_class'::regclass AND d.objid IN (SELECT indexrelid FROM pg_index))
    AND NOT (d.classid = 'pg_constraint'::regclass AND d.objid IN (
             SELECT oid FROM pg_constraint WHERE conrelid = t.oid AND (contype IN ('p', 'n')

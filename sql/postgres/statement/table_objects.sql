@@ -7,6 +7,7 @@ SELECT object, NULL::text FROM (
       FROM pg_depend AS d JOIN pg_class AS t
         ON (d.refclassid, d.refobjid) IN (('pg_class'::regclass, t.oid), ('pg_type'::regclass, t.reltype))
      WHERE t.oid = @table_oid(?1) AND d.deptype <> 'i'
+       AND NOT (d.classid = 'pg_statistic_ext'::regclass AND d.objid IN (SELECT oid FROM @owed_indexes AS m))
        AND NOT (d.classid = 'pg_class'::regclass AND d.objid IN (
                 SELECT indexrelid FROM @indexes_of(?1) AS i WHERE field IS NOT NULL))
        AND NOT (d.classid = 'pg_constraint'::regclass AND d.objid IN (

@@ -91,6 +91,7 @@ static enum status run_setup(struct deploy_tables *t,
                                 .count = count,
                                 .typed = creates,
                                 .renames = t->plan != NULL,
+                                .owes = t->plan != NULL,
                                 .defers = may_defer_renames(t->plan)};
     enum status status;
 

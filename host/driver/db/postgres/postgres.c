@@ -352,6 +352,7 @@ const struct db_driver db_postgres_driver = {
     .now_query = NOW_QUERY,
     .round_trips = round_trips,
     .session_id = session_id,
+    .builds_online = postgres_settings_last,
     .deadline = set_deadline,
     .watch = set_watch,
     .lock_wait = lock_wait,

@@ -76,6 +76,8 @@ enum status postgres_settings_apply(struct db_session *session,
 /** Tries each optional setting, and omits the refused ones from now on. Returns
  * whether there was one. */
 bool postgres_settings_drop_refused(struct db_session *session);
+/** Whether the settings also hold outside a transaction. */
+bool postgres_settings_last(const struct db_session *session);
 /** Adds the settings that the session lacks to the pipeline. */
 enum status postgres_settings_send(struct db_session *session,
                                    struct diag *diag) MUST_CHECK;

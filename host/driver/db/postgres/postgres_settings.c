@@ -42,6 +42,11 @@ static bool is_local(const struct db_session *session)
     return session->pooled || !session->prepare;
 }
 
+bool postgres_settings_last(const struct db_session *session)
+{
+    return !is_local(session);
+}
+
 static bool is_omitted(const struct db_session *session, size_t i)
 {
     return (session->omitted_settings >> i & 1) != 0;

@@ -1,6 +1,7 @@
 #include "front/cli/cli.h"
 
 #include "app/application.h"
+#include "app/rebuild/owed_tables.h"
 #include "app/tries.h"
 #include "base/json.h"
 #include "base/result.h"
@@ -122,6 +123,8 @@ static enum status upgrade_schema(struct cli *cli,
         status = erasure_indexes_create(&app, db, &report, diag);
         application_close(&app);
     }
+    if (status == STATUS_OK)
+        status = owed_tables_finish(db, &report, diag);
     if (status == STATUS_OK)
         print_report(cli, buffer_text(&report));
     buffer_free(&report);

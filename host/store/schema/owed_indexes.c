@@ -1,0 +1,80 @@
+#include "store/schema/owed_indexes.h"
+
+#include "driver/db/catalog.h"
+#include "driver/db/db_cluster.h"
+#include "sql_statements.h"
+#include "store/schema/generated_ddl.h"
+
+static struct db_sql statement(const struct db *db, enum sql_statement name)
+{
+    return db_sql_make(catalog_raw(db_dialect(db), name), DB_HOST);
+}
+
+enum status owed_indexes_record(struct db *db, const char *table,
+                                const char *column, int64_t through,
+                                struct diag *diag)
+{
+    return generated_ddl_run(db,
+                             SQL(OWED_INDEX_MARK, db_string(table),
+                                 db_string(column), db_integer(through)),
+                             diag);
+}
+
+static enum status take_table(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct owed_list *list = arg;
+
+    (void)diag;
+    list->tables = arena_grow(&list->arena, list->tables, list->count,
+                              sizeof(*list->tables));
+    list->tables[list->count++] = (struct owed_table){
+        .name = arena_string(&list->arena, db_get_text(row, 0)),
+        .columns = arena_string(&list->arena, db_get_text(row, 1)),
+        .through = db_get_int64(row, 2),
+        .owned = db_get_bool(row, 3),
+        .busy = db_get_bool(row, 4)};
+    return STATUS_OK;
+}
+
+enum status owed_indexes_list(struct db *db, struct owed_list *list,
+                              struct diag *diag)
+{
+    struct db_sql query;
+
+    arena_free(&list->arena);
+    *list = (struct owed_list){.count = 0};
+    if (catalog_raw(db_dialect(db), SQL_OWED_INDEX_LIST).data == NULL)
+        return STATUS_OK;
+    query = statement(db, SQL_OWED_INDEX_LIST);
+    return db_rows_each(db, DB_BIND(&query), take_table, list, diag);
+}
+
+enum status owed_indexes_create(struct db *db, const char *table,
+                                struct diag *diag)
+{
+    const struct db_sql claim = statement(db, SQL_OWED_INDEX_CLAIM);
+    const struct db_sql query = statement(db, SQL_OWED_INDEX_STEPS);
+    struct generated_ddl steps = {.count = 0};
+    bool claimed;
+    int64_t one;
+    enum status status = db_query_int64(
+        db,
+        DB_BIND(&claim, db_string(table),
+                db_boolean(db_cluster_builds_online(db))),
+        &one, &claimed, diag);
+
+    if (status == STATUS_OK && !claimed)
+        return diag_set(diag, STATUS_BUSY, "another session is indexing it");
+    if (status == STATUS_OK)
+        status = generated_ddl_read(db, DB_BIND(&query, db_string(table)),
+                                    &steps, diag);
+    /* db_script would open a transaction, which blocks writers. */
+    for (size_t i = 0; status == STATUS_OK && i < steps.count; i++) {
+        struct db_sql sql = db_sql_make(text_of(steps.lines[i]), DB_HOST);
+
+        sql.alone = true;
+        status = db_execute(db, DB_BIND(&sql), NULL, diag);
+    }
+    arena_free(&steps.arena);
+    return status;
+}
