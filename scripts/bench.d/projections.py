@@ -163,7 +163,7 @@ def peers(bench: Any, options: argparse.Namespace, db: Any) -> Reports:
         "sql": partial(store.host, bench.MOONTIDE, SQL),
         "c": partial(store.peer, store.totals, bench.WORK / "postgres_overlap"),
         "emmett": partial(store.peer, few, "node", folder / "emmett.mjs"),
-    }, [("unindexed", "node", 1.3), ("indexed", "node", None), ("sql", "node", None),
+    }, [("unindexed", "node", 1.3), ("indexed", "node", 1.1), ("sql", "node", None),
         ("sql", "c", 0.95), ("indexed", "emmett", None)])
 
 

@@ -50,7 +50,7 @@ KINDS = {
     state.total, state.seen = (state.total or 0) + event.payload.amount, event.position""", 4, 2.5),
     "sql": ("""sql_projection "p%(n)d" { on = { Added = function(event, ctx) """ + WRITE, 3, 2),
     "query": ("""sql_projection "p%(n)d" { on = { Added = function(event, ctx) """ + READ + WRITE,
-              8, 4),
+              5, 4),
     "listener": ("""listener "p%(n)d" { start = "beginning",
   on = { Added = function(event, ctx) """ + WRITE, 6, 3),
     "saga": ("""saga "p%(n)d" { id = function(event) return event.key end, starts = { "Added" },
