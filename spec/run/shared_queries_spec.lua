@@ -100,6 +100,24 @@ dialect.each(function(database)
           { append { a = { first = "SELECT enter()", query = query }, b = { query = query } } })
       end)
 
+      for _, how in ipairs { "query", "first" } do
+        it("find an earlier consumer's row before now(), which is in their " .. how .. " statement", function()
+          start("ALTER TABLE seen ADD at timestamptz DEFAULT now()", "CREATE TABLE notes (v bigint)")
+          local earlier = "SELECT count(*) AS v FROM seen WHERE at < NOW() AND id > " .. last
+          local b = how == "query" and { query = earlier }
+            or { first = "INSERT INTO notes " .. earlier, query = "SELECT v FROM notes" }
+          assert.same({ a = "0", b = "1", c = "2" }, (append { b = b }))
+          assert.same({}, dead_letters())
+          assert.same({ a = "0", b = "1", c = "2" }, (append()))
+          assert.equal("abc", column("ran").c)
+        end)
+      end
+
+      it("share beside a name that only contains now", function()
+        start()
+        assert.same({ { a = "0", b = "7", c = "2" }, 1 }, { append { b = { query = "SELECT 7 AS v, 1 AS known" } } })
+      end)
+
       it("see the work of another's deferred trigger", function()
         start("CREATE TABLE notes (n integer)", "CREATE FUNCTION twice() RETURNS trigger LANGUAGE plpgsql AS \z
           $$ BEGIN UPDATE notes SET n = 2 * n; RETURN NULL; END $$", "CREATE CONSTRAINT TRIGGER twice AFTER INSERT \z

@@ -6,6 +6,8 @@
 #include "driver/db/db_cluster.h"
 #include "store/topic/high_water_mark.h"
 
+#include <strings.h>
+
 /* A smaller backlog would save only a few milliseconds. */
 #define LARGE_BACKLOG 20000
 
@@ -63,6 +65,31 @@ enum status owed_tables_create(struct db *db, const struct script *script,
                                      : declared_table_create(db, d, diag);
 }
 
+const char *owed_tables_unwanted(const struct script *script, const char *table,
+                                 struct arena *arena)
+{
+    size_t count = 0;
+    const struct declaration *all = script != NULL
+                                        ? script_declarations(script, &count)
+                                        : NULL;
+    struct buffer names = BUFFER_EMPTY;
+    const char *unwanted;
+
+    for (size_t i = 0; i < count; i++) {
+        const struct declaration *d = &all[i];
+
+        if (d->kind != DECLARATION_PROJECTION ||
+            strcasecmp(d->table, table) != 0)
+            continue;
+        for (size_t k = 0; k < d->nfields; k++)
+            if (d->fields[k].unindexed)
+                buffer_printf(&names, "%s,", d->fields[k].name);
+    }
+    unwanted = arena_string(arena, buffer_text(&names));
+    buffer_free(&names);
+    return unwanted;
+}
+
 static const struct owed_table *first_owned(const struct owed_list *list)
 {
     for (size_t i = 0; i < list->count; i++)
@@ -71,8 +98,8 @@ static const struct owed_table *first_owned(const struct owed_list *list)
     return NULL;
 }
 
-enum status owed_tables_finish(struct db *db, struct buffer *report,
-                               struct diag *diag)
+enum status owed_tables_finish(struct db *db, const struct script *script,
+                               struct buffer *report, struct diag *diag)
 {
     struct owed_list list = {.count = 0};
     const struct owed_table *t;
@@ -80,7 +107,11 @@ enum status owed_tables_finish(struct db *db, struct buffer *report,
 
     while ((status = owed_indexes_list(db, &list, diag)) == STATUS_OK &&
            (t = first_owned(&list)) != NULL) {
-        status = t->busy ? STATUS_BUSY : owed_indexes_create(db, t->name, diag);
+        const char *unwanted = owed_tables_unwanted(script, t->name,
+                                                    &list.arena);
+
+        status = t->busy ? STATUS_BUSY
+                         : owed_indexes_create(db, t->name, unwanted, diag);
         if (status == STATUS_OK) {
             buffer_printf(report, "created the indexes on %s in %s\n",
                           t->columns, t->name);

@@ -18,9 +18,15 @@ enum status owed_tables_create(struct db *db, const struct script *script,
                                const struct declaration *declaration,
                                struct diag *diag) MUST_CHECK;
 
+/** The table's fields that now have `index = false`, for owed_indexes_create.
+ * `script` may be NULL. */
+const char *owed_tables_unwanted(const struct script *script, const char *table,
+                                 struct arena *arena);
+
 /** Creates the owed indexes of the user's tables, or waits for the session that
- * does. It appends a line per table to `report`. */
-enum status owed_tables_finish(struct db *db, struct buffer *report,
+ * does. It appends a line per table to `report`. `script` may be NULL. */
+enum status owed_tables_finish(struct db *db, const struct script *script,
+                               struct buffer *report,
                                struct diag *diag) MUST_CHECK;
 
 #endif

@@ -211,6 +211,8 @@ static enum applier_sharing sql_projection_shares(void *self)
 {
     const struct sql_projection *p = self;
 
+    if (handler_sql_needs_own(p->sql))
+        return APPLIER_ALONE;
     return handler_sql_sees_results(p->sql) ? APPLIER_QUERIES : APPLIER_SHARES;
 }
 

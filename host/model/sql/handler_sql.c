@@ -5,11 +5,11 @@
 #include "driver/db/db_race.h"
 #include "driver/db/shape.h"
 #include "driver/db/traits.h"
+#include "model/sql/sql_words.h"
 #include "model/sql/write_list.h"
 #include "model/sql/write_order.h"
 
 #include <assert.h>
-#include <ctype.h>
 #include <strings.h>
 
 /* The most that any call so far has done. It only rises. */
@@ -384,8 +384,16 @@ static const struct db_sql *admit(struct handler_sql *sql,
                                   const struct db_sql *statement,
                                   struct diag *diag)
 {
-    return sql_filter_statement(&sql->filter, statement, &sql->list.arena,
-                                diag);
+    /* In a group, now() would not be later than the earlier members' rows. */
+    if (sql->joined && sql->reach >= REACH_RESULTS &&
+        sql_words_show_transaction(statement->text) &&
+        handler_sql_require_own(sql, diag) != STATUS_OK)
+        return NULL;
+    statement = sql_filter_statement(&sql->filter, statement, &sql->list.arena,
+                                     diag);
+    if (statement == NULL)
+        diag->status = STATUS_INVALID;
+    return statement;
 }
 
 enum status handler_sql_execute(struct handler_sql *sql,
@@ -398,7 +406,7 @@ enum status handler_sql_execute(struct handler_sql *sql,
     assert(sql->batch.may_write);
     statement = admit(sql, statement, diag);
     if (statement == NULL)
-        return STATUS_INVALID;
+        return diag->status;
     status = keep_order(sql, diag);
     if (status == STATUS_OK)
         write_list_add_statement(&sql->list, statement, params, nparams, where);
@@ -567,7 +575,7 @@ enum status handler_sql_update(struct handler_sql *sql,
     assert(sql->batch.may_write);
     statement = admit(sql, statement, diag);
     if (statement == NULL)
-        return STATUS_INVALID;
+        return diag->status;
     status = queue_before(sql, diag);
     if (status != STATUS_OK)
         return status;
@@ -594,24 +602,6 @@ enum status handler_sql_other_done(struct handler_sql *sql, enum status status,
     return note(sql, status, diag);
 }
 
-static bool changes_state(struct text query)
-{
-    static const char *const words[] = {"returning", "nextval", "update"};
-
-    for (size_t at = 0, len; at < query.len; at += len + 1) {
-        const char *word = query.data + at;
-
-        for (len = 0; at + len < query.len &&
-                      (isalnum((unsigned char)word[len]) || word[len] == '_');)
-            len++;
-        for (size_t i = 0; i < sizeof(words) / sizeof(*words); i++)
-            if (len == strlen(words[i]) &&
-                strncasecmp(word, words[i], len) == 0)
-                return true;
-    }
-    return false;
-}
-
 enum status handler_sql_read(struct handler_sql *sql,
                              const struct db_sql *statement,
                              const struct db_value *params, size_t nparams,
@@ -624,10 +614,11 @@ enum status handler_sql_read(struct handler_sql *sql,
         return status;
     statement = admit(sql, statement, diag);
     if (statement == NULL)
-        return STATUS_INVALID;
+        return diag->status;
     reading = *statement;
     reading.large = true; /* limits.memory counts only rows that reach Lua */
-    reading.reads = !sql->batch.may_write || !changes_state(statement->text);
+    reading.reads = !sql->batch.may_write ||
+                    !sql_words_change_state(statement->text);
     sql->call.wrote |= !reading.reads;
     if (sql->batch.may_write)
         sql->call.ran = true; /* INSERT ... RETURNING is a query, too */

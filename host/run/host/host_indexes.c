@@ -137,7 +137,8 @@ static void collect(struct host_indexes *own, bool ending)
     if (r == NULL || (!r->connected && !own->host->env.live && !ending))
         return;
     if (!r->connected && ending)
-        r->status = owed_indexes_create(own->host->app->db, r->table, &r->diag);
+        r->status = owed_indexes_create(own->host->app->db, r->table,
+                                        r->unwanted, &r->diag);
     note_result(own, r);
     index_builder_free(own->builder);
     own->builder = NULL;
@@ -152,6 +153,7 @@ static void start(struct host_indexes *own, const struct owed_table *t)
     if (failure.status == STATUS_OK)
         failure.status = index_builder_start(
             application_db_options(host->app->settings, 0), t->name,
+            owed_tables_unwanted(host->app->script, t->name, &own->owed.arena),
             host_wakeup_send, host, &own->builder, &failure.diag);
     if (failure.status != STATUS_OK)
         note_result(own, &failure);

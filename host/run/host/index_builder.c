@@ -29,13 +29,14 @@ static void build(void *arg)
         return;
     db_long_read_watch(db, &b->abandoned);
     db_deadline(db, clock_monotonic() + NO_LIMIT_US);
-    result->status = owed_indexes_create(db, result->table, &result->diag);
+    result->status = owed_indexes_create(db, result->table, result->unwanted,
+                                         &result->diag);
     db_close(db);
 }
 
 enum status index_builder_start(struct db_options options, const char *table,
-                                void (*wake)(void *), void *wake_data,
-                                struct index_builder **builder,
+                                const char *unwanted, void (*wake)(void *),
+                                void *wake_data, struct index_builder **builder,
                                 struct diag *diag)
 {
     struct index_builder *b = mem_alloc(sizeof(*b));
@@ -46,10 +47,12 @@ enum status index_builder_start(struct db_options options, const char *table,
         mem_free(b);
         return status;
     }
-    /* The creation waits for older transactions, but none waits for it. */
+    /* A concurrent creation waits for older transactions, and holds up no
+     * reader or writer meanwhile. */
     options.busy_timeout = 0;
     b->options = options;
     b->result.table = arena_string(&b->arena, text_of(table));
+    b->result.unwanted = arena_string(&b->arena, text_of(unwanted));
     connector_thread_start(b->thread, build, b);
     *builder = b;
     return STATUS_OK;

@@ -10,8 +10,8 @@
 struct index_builder;
 
 struct index_result {
-    const char *table;
-    enum status status; /* of db_open or owed_indexes_create */
+    const char *table, *unwanted; /* as for owed_indexes_create */
+    enum status status;           /* of db_open or owed_indexes_create */
     struct diag diag;
     bool connected;
 };
@@ -19,8 +19,8 @@ struct index_result {
 /** The builder borrows what `options` points to. Its thread calls `wake` after
  * the work. */
 enum status index_builder_start(struct db_options options, const char *table,
-                                void (*wake)(void *), void *wake_data,
-                                struct index_builder **builder,
+                                const char *unwanted, void (*wake)(void *),
+                                void *wake_data, struct index_builder **builder,
                                 struct diag *diag) MUST_CHECK;
 
 /** Returns NULL while the work continues. */

@@ -49,12 +49,35 @@ enum status owed_indexes_list(struct db *db, struct owed_list *list,
     return db_rows_each(db, DB_BIND(&query), take_table, list, diag);
 }
 
+static enum status run_steps(struct db *db, const char *table,
+                             const char *unwanted, struct diag *diag)
+{
+    const struct db_sql query = statement(db, SQL_OWED_INDEX_STEPS);
+    const bool concurrent = !db_in_transaction(db);
+    struct generated_ddl steps = {.count = 0};
+    enum status status = generated_ddl_read(
+        db,
+        DB_BIND(&query, db_string(table), db_string(unwanted),
+                db_string(concurrent ? "CONCURRENTLY" : "")),
+        &steps, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < steps.count; i++) {
+        struct db_sql sql = db_sql_make(text_of(steps.lines[i]), DB_HOST);
+
+        sql.alone = concurrent;
+        status = db_execute(db, DB_BIND(&sql), NULL, diag);
+    }
+    arena_free(&steps.arena);
+    return status;
+}
+
+/* A concurrent creation waits for every older snapshot, such as a backup's. A
+ * transaction does not, but it blocks the projection, whose messages fail after
+ * too many lock timeouts. So only a table that is quick to index gets one. */
 enum status owed_indexes_create(struct db *db, const char *table,
-                                struct diag *diag)
+                                const char *unwanted, struct diag *diag)
 {
     const struct db_sql claim = statement(db, SQL_OWED_INDEX_CLAIM);
-    const struct db_sql query = statement(db, SQL_OWED_INDEX_STEPS);
-    struct generated_ddl steps = {.count = 0};
     bool claimed;
     int64_t one;
     enum status status = db_query_int64(
@@ -63,18 +86,14 @@ enum status owed_indexes_create(struct db *db, const char *table,
                 db_boolean(db_cluster_builds_online(db))),
         &one, &claimed, diag);
 
-    if (status == STATUS_OK && !claimed)
+    if (status != STATUS_OK)
+        return status;
+    if (!claimed)
         return diag_set(diag, STATUS_BUSY, "another session is indexing it");
+    status = db_begin(db, diag);
     if (status == STATUS_OK)
-        status = generated_ddl_read(db, DB_BIND(&query, db_string(table)),
-                                    &steps, diag);
-    /* db_script would open a transaction, which blocks writers. */
-    for (size_t i = 0; status == STATUS_OK && i < steps.count; i++) {
-        struct db_sql sql = db_sql_make(text_of(steps.lines[i]), DB_HOST);
-
-        sql.alone = true;
-        status = db_execute(db, DB_BIND(&sql), NULL, diag);
-    }
-    arena_free(&steps.arena);
-    return status;
+        status = run_steps(db, table, unwanted, diag);
+    status = db_end(db, status, diag);
+    return status == STATUS_LOST ? status
+                                 : run_steps(db, table, unwanted, diag);
 }

@@ -39,9 +39,10 @@ enum status owed_indexes_list(struct db *db, struct owed_list *list,
                               struct diag *diag) MUST_CHECK;
 
 /** Creates the table's indexes and deletes their records, outside a
- * transaction. BUSY if another session has called it for this table, and is
- * still connected. */
+ * transaction. The columns in `unwanted`, separated by commas, get none. BUSY
+ * if another session has called it for this table, and is still connected. */
 enum status owed_indexes_create(struct db *db, const char *table,
+                                const char *unwanted,
                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -81,7 +81,14 @@ local function work(host)
   await.value(host, app.db, "SELECT count(*) FROM gate", rows + 1)
 end
 
---- Waits until a creation has begun, and returns the id of its index.
+local function claim()
+  return app.db:hold "SELECT pg_advisory_lock(1836019567, hashtext(current_schema() || '.totals'));"
+end
+
+--- An open writer makes the creation slow, as a large table does, so that it becomes a concurrent one.
+local function delay() return app.db:hold "BEGIN; LOCK TABLE totals IN ROW EXCLUSIVE MODE;" end
+
+--- Waits until a concurrent creation has begun, and returns the id of its index.
 local function unfinished(host)
   return await.state(host, "the creation", function()
     return app.db:value "SELECT max(indexrelid) FROM pg_index WHERE indrelid = 'totals'::regclass AND NOT indisvalid"
@@ -133,7 +140,7 @@ dialect.only("postgres", function(database)
   it("the next host creates the indexes that a killed one has left", function()
     create(database, BACKLOG)
     app:shorten_leases()
-    local held = app.db:hold_snapshot()
+    local held = claim()
     local host = await.running(app, "run", "--workers", "0")
     host:signal "KILL"
     host:wait(60)
@@ -178,7 +185,7 @@ dialect.only("postgres", function(database)
 
   it("a statement that is slow while indexes are owed uses no attempt", function()
     owe(database, FAR, 'limits = { time = "300ms" }')
-    local held = app.db:hold_snapshot()
+    local held = delay()
     app.db:execute "INSERT INTO gate VALUES (20)"
     local host = await.running(app, "run")
     ask("query", "SELECT n FROM gate WHERE concat(pg_sleep(n)) <> 'x'")
@@ -194,7 +201,7 @@ dialect.only("postgres", function(database)
     owe(database, 1)
     app.lease_duration = "4s"
     app:configure 'limits = { time = "1s" }'
-    local held = app.db:hold_snapshot()
+    local held = delay()
     local hosts = { await.running(app, "run", "--workers", "2"), await.running(app, "run", "--workers", "2") }
     local first, began = unfinished(hosts[1]), process.now()
     repeat
@@ -214,7 +221,7 @@ dialect.only("postgres", function(database)
     it("a creation that SIG" .. signal .. " interrupts is repeated", function()
       owe(database, 1)
       app:shorten_leases()
-      local held = app.db:hold_snapshot()
+      local held = delay()
       local host = await.running(app, "run", "--workers", "0")
       unfinished(host)
       host:signal(signal)
@@ -223,6 +230,38 @@ dialect.only("postgres", function(database)
       held.release()
       app:ok("run", "--until-idle")
       assert.same({ ALL, "", "0" }, { indexed(), indexed(nil, true), records() })
+    end)
+  end
+
+  it("a table that is quick to index does not wait for a backup", function()
+    owe(database, 1)
+    local held = app.db:hold_snapshot()
+    finished(await.running(app, "run"))
+    held.release()
+  end)
+
+  it("a rebuild that changes a field's type after an interrupted creation leaves one index on it", function()
+    owe(database, 1)
+    local held, host = delay(), await.running(app, "run", "--workers", "0")
+    unfinished(host)
+    host:signal "TERM"
+    host:wait(60)
+    held.release()
+    app:write("handlers/totals.lua", (app:read("handlers/totals.lua"):gsub("cents = t.integer", "cents = t.double")))
+    app:ok("rebuild", "totals")
+    app:ok("run", "--until-idle")
+    assert.same({ ALL, "", "0" }, { indexed(), indexed(nil, true), records() })
+  end)
+
+  for _, command in ipairs { { "run", "--until-idle" }, { "schema", "upgrade" } } do
+    it(command[1] .. " creates no index for a field that has got index = false meanwhile", function()
+      owe(database, FAR)
+      app.db:execute "ALTER TABLE totals SET (fillfactor = 50)"
+      app:write("handlers/totals.lua",
+        (app:read("handlers/totals.lua"):gsub("Owner = t.text%(%)", "Owner = t.text { index = false }")))
+      app:ok(unpack(command))
+      assert.same({ "cents code", "0" }, { indexed(), records() })
+      assert.equal("{fillfactor=50}", app.db:value "SELECT reloptions FROM pg_class WHERE oid = 'totals'::regclass")
     end)
   end
 
@@ -339,7 +378,7 @@ dialect.only("postgres", function(database)
 
   it("schema upgrade waits for a host's creation, and drops none of its indexes", function()
     owe(database, 1)
-    local held, host = app.db:hold_snapshot(), await.running(app, "run")
+    local held, host = delay(), await.running(app, "run")
     local first = unfinished(host)
     local upgrade = app:start("schema", "upgrade")
     work(host)
@@ -357,11 +396,11 @@ dialect.only("postgres", function(database)
 
   it("a host waits while another session has claimed the table", function()
     owe(database, 1)
-    local claim = app.db:hold "SELECT pg_advisory_lock(1836019567, hashtext(current_schema() || '.totals'));"
+    local held = claim()
     local host = await.running(app, "run")
     work(host)
     assert.same({ NONE, 0 }, { indexed(), await.lines(host, "still lacks") })
-    claim.release()
+    held.release()
     finished(host)
   end)
 

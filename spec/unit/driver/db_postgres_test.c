@@ -65,6 +65,22 @@ static void a_lookup_takes_the_queue_along(void **state)
     assert_int_equal(trips(f), before + 2);
 }
 
+static void a_full_statement_cache_allows_a_concurrent_index(void **state)
+{
+    struct fixture *f = *state;
+    struct db_sql index = db_sql_make(
+        TEXT_LITERAL("CREATE INDEX CONCURRENTLY ON account (id)"), DB_HOST);
+    char texts[1000][16];
+
+    run(f, "CREATE TABLE account (id TEXT)");
+    for (int i = 0; i < 1000; i++) {
+        snprintf(texts[i], sizeof(texts[i]), "SELECT %d", i);
+        assert_int_equal(number(f, texts[i]), i);
+    }
+    index.alone = true;
+    ok(f, db_execute(f->db, DB_BIND(&index), NULL, &f->diag));
+}
+
 static void an_empty_transaction_costs_nothing(void **state)
 {
     struct fixture *f = *state;
@@ -534,6 +550,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         on_postgres(a_transaction_of_queued_statements_is_one_round_trip),
         on_postgres(a_lookup_takes_the_queue_along),
+        on_postgres(a_full_statement_cache_allows_a_concurrent_index),
         on_postgres(an_empty_transaction_costs_nothing),
         on_postgres(a_query_of_the_host_gives_what_is_expected),
         on_postgres(an_announced_query_comes_along_with_the_commit),

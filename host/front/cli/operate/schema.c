@@ -113,18 +113,21 @@ static enum status upgrade_schema(struct cli *cli,
     struct buffer report = BUFFER_EMPTY;
     struct application app;
     struct db *db;
+    bool loaded;
     enum status status = application_connect(settings, false, &db, diag);
 
     if (status != STATUS_OK)
         return status;
     status = tries_schema(upgrade, &(struct upgrading){db, &options, &report},
                           diag);
-    if (status == STATUS_OK && load_scripts(cli, settings, &app)) {
+    loaded = status == STATUS_OK && load_scripts(cli, settings, &app);
+    if (loaded)
         status = erasure_indexes_create(&app, db, &report, diag);
-        application_close(&app);
-    }
     if (status == STATUS_OK)
-        status = owed_tables_finish(db, &report, diag);
+        status = owed_tables_finish(db, loaded ? app.script : NULL, &report,
+                                    diag);
+    if (loaded)
+        application_close(&app);
     if (status == STATUS_OK)
         print_report(cli, buffer_text(&report));
     buffer_free(&report);

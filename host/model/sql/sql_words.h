@@ -1,0 +1,16 @@
+/*
+ * SQL words -- cautious tests of a handler's statement by its words, including
+ * those in quotes. A false match only costs an optimization.
+ */
+#ifndef HOST_MODEL_SQL_SQL_WORDS_H
+#define HOST_MODEL_SQL_SQL_WORDS_H
+
+#include "base/text.h"
+
+/** Whether a query may write or lock. */
+bool sql_words_change_state(struct text query);
+
+/** Whether a statement may use the start time or the id of its transaction. */
+bool sql_words_show_transaction(struct text statement);
+
+#endif
