@@ -226,7 +226,10 @@ dialect.only("postgres", function(database)
       unfinished(host)
       host:signal(signal)
       local ended = host:wait(60)
-      if signal == "TERM" then assert.matches("may still lack its indexes.*schema upgrade", ended.err) end
+      if signal == "TERM" then
+        assert.matches("may still lack its indexes.*schema upgrade", ended.err)
+        assert.same({ 0, NONE }, { ended.code, indexed() })
+      end
       held.release()
       app:ok("run", "--until-idle")
       assert.same({ ALL, "", "0" }, { indexed(), indexed(nil, true), records() })

@@ -165,23 +165,25 @@ static bool roll_back(struct db_session *session, struct diag *why)
      * could give the next pipeline to another server. */
     const bool waits = session->writes || !session->prepare ||
                        session->cancelled || session->streaming;
+    const int64_t deadline = session->deadline;
     enum status status;
 
     forget_transaction(session);
     if (session->in_flight) /* this transaction has sent nothing */
         return true;
-    session->deadline = 0; /* ROLLBACK must not be interrupted */
     if (session->conn == NULL || PQstatus(session->conn) == CONNECTION_BAD)
         return false;
     if (session->rolls_back ||
         PQtransactionStatus(session->conn) == PQTRANS_IDLE)
         return true;
+    session->deadline = 0; /* ROLLBACK must not be interrupted */
     status = postgres_pipe_start(session, why);
     if (status == STATUS_OK)
         status = postgres_pipe_text(session, PG_SENT_SETTING, "ROLLBACK", why);
     if (status == STATUS_OK)
         status = waits ? postgres_pipe_finish(session, NULL, NULL, why)
                        : postgres_pipe_leave_rollback(session, why);
+    session->deadline = deadline;
     return status == STATUS_OK;
 }
 
