@@ -18,7 +18,7 @@ import tempfile
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-WAIT = 60  # seconds
+WAIT = int(os.environ.get("TOUR_WAIT", "60"))  # seconds
 ADDRESS = r"(localhost|127\.0\.0\.1):7780"
 
 # What a reader is told to change, by words of that sentence.
@@ -73,7 +73,7 @@ class Tour:
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT, check=False)
 
-    def serve(self, text):
+    def serve(self, text, ready=r"http://(\S+).*ready in"):
         """The host in the second terminal, on a free port."""
         log = self.folder / "host.log"
         with log.open("w") as out:
@@ -81,7 +81,7 @@ class Tour:
                 [*shlex.split(text), "--listen", "127.0.0.1:0",
                  *(["--database", self.url] if self.url else [])], cwd=self.folder, env=self.env,
                 stdin=subprocess.DEVNULL, stdout=out, stderr=out)
-        self.address = self.printed(r"http://(\S+).*ready in")[1]
+        self.address = self.printed(ready)[1]
 
     def printed(self, pattern):
         log = self.folder / "host.log"

@@ -281,6 +281,7 @@ def system_jobs() -> Iterator[Job]:
     yield Job("rolling-upgrade", "", rolling_upgrade)
     yield wide("docs", "", partial(succeeds, "scripts/docs"), tools=("docs",))
     yield wide("tour", "", steps.tour)
+    yield wide("tour", "guides", steps.guides)
     yield wide("demo", "orders", partial(script, "scripts/demo orders 80"))
     yield Job("demo", "adopt", partial(script, "scripts/demo adopt 200"))
     yield from specs.candidates()

@@ -275,6 +275,12 @@ def tour(log):
     return outcome
 
 
+def guides(log):
+    """The first example of each guide, as printed."""
+    return count_summary(*log.run(["python3", ROOT / "scripts/lib/guides.py",
+                                   ROOT / "build/release/moontide"]))
+
+
 def install(log):
     """An installed tree works under any prefix, far from the sources."""
     with tempfile.TemporaryDirectory(prefix="moontide-install-") as folder:

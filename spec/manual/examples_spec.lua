@@ -4,12 +4,8 @@
 -- The function supplies what the page omits, runs the code, and asserts the result that the page states.
 -- A function runs on SQLite. An example that uses SQL has `manual.everywhere`, or a table of functions by dialect.
 local dialect = require "spec.support.dialect"
+local lfs = require "lfs"
 local manual = require "spec.support.manual"
-
-local GROUPS = {
-  "basics", "configuration", "declarations", "effects", "handlers", "messaging",
-  "operations", "recipes", "specs", "sql",
-}
 
 local function sorted_keys(map)
   local keys = {}
@@ -19,8 +15,9 @@ local function sorted_keys(map)
 end
 
 local cases = {}
-for _, group in ipairs(GROUPS) do
-  for name, run in pairs(require("spec.manual.cases." .. group)) do
+for file in lfs.dir "spec/manual/cases" do
+  local group = file:match "^(.*)%.lua$"
+  for name, run in pairs(group and require("spec.manual.cases." .. group) or {}) do
     assert(cases[name] == nil, name)
     cases[name] = type(run) == "table" and run or { sqlite = run }
   end
@@ -36,7 +33,9 @@ end
 
 describe("the manual", function()
   it("has a case in spec/manual/cases for every example", function()
-    assert.same({}, missing(manual.examples, cases))
+    assert.same({}, missing(manual.examples, setmetatable({}, { __index = function(_, name)
+      return cases[name] or manual.openings[name]
+    end })))
   end)
 
   it("has an example for every case", function()
@@ -44,7 +43,7 @@ describe("the manual", function()
   end)
 
   it("is searched for indented and repeated examples too", function()
-    assert.same({ { name = "p: A", code = "a()\n" }, { name = "p: A (2)", code = "  b\n" } },
+    assert.same({ { name = "p: A", code = "a()\n", opens = true }, { name = "p: A (2)", code = "  b\n", opens = true } },
       manual.parse("p", "# A\n```sh\n# comment\n```\n```lua\na()\n```\n1. Step\n  ```sql\n  b\n  ```\n"))
   end)
 end)

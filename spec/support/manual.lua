@@ -1,7 +1,8 @@
 -- The Lua and SQL examples of the manual, and the means to run them.
 --
--- An example is named after its page and heading, as in "sql: Catching SQL errors". Further examples under the same
--- heading end in " (2)", " (3)" and so on.
+-- An example is named after its page and heading, as in "sql: Upserts" or "rules/sql: Catching SQL errors". Further
+-- examples under the same heading end in " (2)", " (3)" and so on. scripts/lib/guides.py runs the opening of each guide,
+-- so those blocks need no case.
 local assert = require "luassert"
 local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"
@@ -9,16 +10,17 @@ local lfs = require "lfs"
 local moontide = require "moontide"
 local process = require "spec.support.process"
 
-local manual = {}
+local manual = { PRELUDE = 'local moontide = require "moontide"\nlocal t = moontide.types\n' }
 
---- parse(page, text): the examples of one page, each { name, code }.
+--- parse(page, text): the examples of one page, each { name, code, opens }.
 function manual.parse(page, text)
   local examples, counts, heading = {}, {}, nil
-  local fence, language, lines
+  local fence, language, lines, in_section
   for line in text:gmatch "([^\n]*)\n?" do
     if not fence then
       fence, language = line:match "^%s*(```+)%s*(%w*)"
       heading, lines = line:match "^#+ (.*)" or heading, {}
+      in_section = in_section or line:find "^## " ~= nil
     elseif not line:find("^%s*" .. fence) then
       lines[#lines + 1] = line .. "\n"
     else
@@ -27,7 +29,7 @@ function manual.parse(page, text)
         local name = ("%s: %s"):format(page, heading)
         counts[name] = (counts[name] or 0) + 1
         if counts[name] > 1 then name = ("%s (%d)"):format(name, counts[name]) end
-        examples[#examples + 1] = { name = name, code = table.concat(lines) }
+        examples[#examples + 1] = { name = name, code = table.concat(lines), opens = not in_section }
       end
     end
   end
@@ -36,11 +38,14 @@ end
 
 --- examples: the code of every example of README.md and docs/, by name.
 manual.examples = {}
+manual.openings = {}
 
 local function add_page(path)
-  local page = path:match "^docs/.*/(.*)%.md" or path
+  local page = path:match "^docs/[^/]+/(.*)%.md" or path
   for _, example in ipairs(manual.parse(page, process.read_file(folder.source(path)))) do
+    assert(manual.examples[example.name] == nil, "two pages have the example " .. example.name)
     manual.examples[example.name] = example.code
+    manual.openings[example.name] = path:find "^docs/guide/" and example.opens or nil
   end
 end
 
@@ -59,9 +64,15 @@ function manual.code(name)
   return manual.examples[name] or error(("the manual has no example %q"):format(name), 2)
 end
 
+--- tutorial(name): a handler file as the tutorial first writes it.
+function manual.tutorial(name)
+  local page = process.read_file(folder.source "docs/start/tutorial.md")
+  return assert(page:match("cat > handlers/" .. name .. "%.lua <<'END'\n(.-\n)END\n"), name)
+end
+
 --- script(code): adds the lines that most examples omit.
 function manual.script(code)
-  return manual.code "scripts: Files" .. code
+  return manual.PRELUDE .. code
 end
 
 --- everywhere(run): a case that runs on every database.

@@ -139,7 +139,7 @@ local function refusals(page)
 end
 
 describe("the program", function()
-  local pipe = assert(io.popen "ls *.md docs/*.md docs/*/*.md examples/*/README.md")
+  local pipe = assert(io.popen "ls *.md docs/*.md docs/*/*.md docs/*/*/*.md examples/*/README.md")
   local total = 0
   for path in pipe:lines() do
     local page = process.read_file(folder.source(path))

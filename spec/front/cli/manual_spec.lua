@@ -14,7 +14,7 @@ local function read(path)
 end
 
 local function list_pages()
-  local pipe = assert(io.popen "ls *.md docs/*.md docs/*/*.md examples/*/README.md")
+  local pipe = assert(io.popen "ls *.md docs/*.md docs/*/*.md docs/*/*/*.md examples/*/README.md")
   local paths = {}
   for path in pipe:lines() do paths[#paths + 1] = path end
   pipe:close()
