@@ -145,12 +145,10 @@ def together(reader: Reader, pages: list[pathlib.Path]) -> None:
     for page in pages:
         for _, text in blocks(page):
             if (name := file_name(text)) == "moontide.conf.lua":
-                settings.append(f"(function()\n{text}end)()")
+                settings.append(text[text.index("{") + 1:text.rindex("}")].rstrip(" ,\n"))
             elif name:
                 reader.save(name, text)
-    reader.save("moontide.conf.lua", """local all = {}
-        for _, part in ipairs { %s } do for key, value in pairs(part) do all[key] = value end end
-        return all""" % ", ".join(settings))
+    reader.save("moontide.conf.lua", "return {%s\n}" % "\n,".join(["strict = true", *settings]))
     done = reader.shell("moontide check && moontide test")
     reader.expect(done.returncode == 0, "the scripts load, and the specs pass", done.stdout)
 
