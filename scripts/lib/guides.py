@@ -149,7 +149,7 @@ def together(reader: Reader, pages: list[pathlib.Path]) -> None:
             elif name:
                 reader.save(name, text)
     reader.save("moontide.conf.lua", "return {%s\n}" % "\n,".join(["strict = true", *settings]))
-    done = reader.shell("moontide check && moontide test")
+    done = reader.shell("moontide check --quiet && moontide test")
     reader.expect(done.returncode == 0, "the scripts load, and the specs pass", done.stdout)
 
 
