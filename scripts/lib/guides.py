@@ -23,7 +23,9 @@ from tour import ADDRESS, ROOT, WAIT, Tour, plain
 
 SERVICE = "127.0.0.1:8025"
 HOSTS = ["moontide dev --connect", "moontide run"]
-OLD_BOOKS = re.compile(r"\bB-[12]\b")
+OLD_BOOKS = re.compile(r"\bB-[012]\b")
+RETURNED_BOOK = """moontide command library.book B-0 lend '{"reader":"Ada"}'
+moontide command library.book B-0 give_back"""
 # Consumers follow a moment later, so these commands are repeated until their output is right.
 READS = re.compile(r"moontide (read|query|events|state|status|\S+ (list|show))\b"
                    r"|curl (?!.*(--json|-X|-d) )|sqlite3 \S+ .SELECT")
@@ -72,7 +74,7 @@ class Reader(Tour):
     def __init__(self, folder: pathlib.Path, moontide: str, title: str, command: str) -> None:
         super().__init__(folder, moontide, "", [])
         self.env["MOONTIDE_DATABASE"] = "sqlite:.moontide/dev.db"
-        self.title, self.command = title, command
+        self.title, self.command, self.compares = title, command, True
 
     def expect(self, good: bool, what: str, detail: str) -> None:
         self.judge(good, f"{self.title}: {what}", "\n" + detail)
@@ -98,6 +100,7 @@ class Reader(Tour):
             command, _, wanted = part.partition("\n")
             self.start()
             limit = time.monotonic() + (WAIT if READS.match(command) else 0)
+            wanted = wanted if self.compares else "..."
             while True:
                 found = self.shell(re.sub(ADDRESS, self.address, command)).stdout
                 if matches(wanted, found) or time.monotonic() > limit:
@@ -138,6 +141,13 @@ class Reader(Tour):
         status = self.shell("moontide status --json").stdout
         self.expect(json.loads(status)["problems"] == [], "status has no problem", status)
 
+    def read_opening(self, page: pathlib.Path) -> None:
+        with Service() as service:
+            try:
+                self.read(page, service)
+            finally:
+                service.shutdown()
+
 
 def together(reader: Reader, pages: list[pathlib.Path]) -> None:
     """The guides build one application, so their scripts must load side by side."""
@@ -170,9 +180,12 @@ def main(moontide: str, names: list[str]) -> None:
 
             for page in pages:
                 for command in HOSTS:
-                    with Service() as service:
-                        copy(f"{page.name} with {command}", command).read(page, service)
-                        service.shutdown()
+                    copy(f"{page.name} with {command}", command).read_opening(page)
+                # The tutorial returns no book. A further book changes the printed output.
+                reader = copy(f"{page.name} after a return", HOSTS[-1])
+                reader.script(RETURNED_BOOK)
+                reader.compares = False
+                reader.read_opening(page)
             together(copy("all guides", ""), pages)
         finally:
             for reader in readers:
