@@ -40,7 +40,9 @@ enum status {
 #define DIAG_MESSAGE_SIZE 2048
 #define DIAG_NAME_SIZE    128
 
-/** The cause of a refused statement. Code that converts an error copies it. */
+/** Who is responsible for a statement that the database refused. A message is
+ * never failed for BLAME_HOST, because every other message would fail too. Code
+ * that converts an error must keep its blame. */
 enum blame {
     BLAME_UNKNOWN, /* possibly the data of a message */
     BLAME_SCRIPT,  /* a script's statement or its data */

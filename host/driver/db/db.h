@@ -6,6 +6,11 @@
  * statements and the sticky failure. A driver (driver/db/driver.h) does the
  * rest. Code above this folder knows no dialect names or native error codes.
  *
+ * Most writes are queued, and travel with the next query or with COMMIT. On a
+ * server with a pipeline, a whole batch then costs one round trip. A queued
+ * statement's error is therefore reported by a later call. The statement's
+ * `tag` is a number by which its caller can recognize it then.
+ *
  * Failures are sticky on every dialect. After a statement fails, every call in
  * the transaction returns the same failure until db_rollback, or until
  * db_rollback_to returns to an earlier savepoint.
@@ -175,8 +180,8 @@ enum db_wait {
 /** Whether a CONFLICT is a lock wait that timed out. */
 bool db_is_lock_timeout(const struct diag *diag);
 
-/** DDL that stops readers waits only briefly for its lock. After a timeout,
- * leave the table to them for this long. */
+/** DDL that waits for its lock blocks the table's readers, so it waits only
+ * briefly. After a timeout, wait this long before trying it again. */
 #define DB_DDL_PAUSE_US INT64_C(1000000)
 
 /** Sets the lock wait limit inside a transaction. A statement that exceeds it
@@ -252,7 +257,8 @@ enum status db_flush_statements(struct db *db, struct diag *diag) MUST_CHECK;
  * undo that: see db_is_beyond_savepoints. */
 enum status db_savepoint_queue(struct db *db, struct diag *diag) MUST_CHECK;
 enum status db_release_queue(struct db *db, struct diag *diag) MUST_CHECK;
-/** Whether only db_rollback can end the transaction's failure. */
+/** Whether the transaction has failed in a way that no savepoint can undo, so
+ * that the caller must use db_rollback. */
 bool db_is_beyond_savepoints(const struct db *db);
 /** Whether the transaction should end soon, because it has written under many
  * savepoints. Beyond 64 of them, PostgreSQL slows down all its sessions. */

@@ -24,6 +24,9 @@ static struct leases leases_of(struct consumer *c, const struct poll *only)
     return some;
 }
 
+/* Begins the transaction, and locks the leases and checkpoints. FENCED means
+ * that they differ from this worker's cache, so the page is outdated. *run is
+ * false if the consumer has no lease, is paused or is halted. */
 static enum status begin(struct consumer *c, const struct poll *only,
                          enum db_wait wait, bool *run,
                          struct checkpoint_lock *lock, struct diag *diag)
@@ -137,8 +140,8 @@ static void refuse_after_conflicts(struct transaction *t, const char *why)
     t->pass.refused = &t->failure;
 }
 
-/* Whether the pass ended because a brief lock wait timed out, and the waits do
- * not count as a conflict yet. */
+/* Whether the pass met a lock that the consumer should wait out. It then rests
+ * and tries again. Only many such waits together count as one conflict. */
 static bool is_blocked(struct consumer *c, struct transaction *t,
                        enum status status, const struct diag *diag)
 {
@@ -165,7 +168,8 @@ static enum status escalate(struct consumer *c, struct transaction *t,
         return STATUS_OK;
     if (is_blocked(c, t, status, diag))
         return STATUS_OK;
-    /* Another node's writes can abort any message any number of times. */
+    /* In a cluster, another node's writes can abort any transaction, so such a
+     * conflict does not count against the message. */
     if (single && status == STATUS_CONFLICT && db_cluster_is_conflict(diag))
         return status;
     if (may_pass(c->env->db, status) && pass->refused == NULL) {
@@ -201,7 +205,8 @@ static enum status escalate(struct consumer *c, struct transaction *t,
     return status;
 }
 
-/* Runs one batch in the open transaction, and ends that transaction. */
+/* A pass is one try of the batch. This function runs it in the open
+ * transaction, and commits or rolls back. */
 static enum status run_pass(struct consumer *c, struct transaction *t,
                             struct diag *diag)
 {

@@ -1,3 +1,8 @@
+/*
+ * Read this file from the end: units_apply, run_together, run_units, run_unit
+ * and call are the usual way. run_alone isolates a failure. The functions for
+ * aliases and parked messages serve only sagas with associations.
+ */
 #include "engine/batch/units.h"
 
 #include "base/memory.h"
@@ -97,8 +102,9 @@ static int64_t replay_epoch(const struct consumer *c)
     return c->replay.through != CHECKPOINT_NONE ? c->row.epoch : 0;
 }
 
-/* Replaces *units by copies with renewed ids. The originals keep their ids,
- * because undelivered rows store them. */
+/* After a table source was restored, its new rows get other message ids
+ * (engine/rows/renewed_ids.h). The applier receives copies with those ids,
+ * because undelivered rows must store the original ones. */
 static enum status renew_ids(struct consumer *c, const struct unit **units,
                              size_t count, struct diag *diag)
 {
@@ -204,8 +210,9 @@ static enum status unit_lacks_owner(struct consumer *c,
     return status;
 }
 
-/* Sets *runs if the applier must be called. Otherwise the unit has reached its
- * callback, or an acquisition has taken its row. */
+/* Decides whether the unit's handler runs now, and sets *runs. A unit does not
+ * run if its key is blocked, if its alias has no owner, or if it was already
+ * applied as a parked message. */
 static enum status unit_admit(struct consumer *c, const struct units_run *run,
                               size_t unit, bool *runs, struct diag *diag)
 {
@@ -215,7 +222,8 @@ static enum status unit_admit(struct consumer *c, const struct units_run *run,
     enum status status;
 
     *runs = u->alias.data == NULL && !unit_waits(c, run, unit);
-    /* A row stays with a blocked key, as it would in a later batch. */
+    /* A retried message that belongs to a blocked saga keeps waiting there, and
+     * its alias is not resolved again. A later batch would do the same. */
     if (u->alias.data == NULL ||
         (applier_is_alias(prior) ? parked_is_taken(c, u)
                                  : unit_waits(c, run, unit)))
@@ -356,7 +364,9 @@ static enum status run_unit(struct consumer *c, const struct units_run *run,
     return verdict == APPLY_DONE ? unit_applied(c, run, unit, diag) : STATUS_OK;
 }
 
-/* Runs the next parked message. APPLY_FAILED leaves it to a retry. */
+/* A parked message is one that arrived before any saga owned its alias. This
+ * runs the next one that now has an owner. APPLY_FAILED leaves it to a retry.
+ */
 static enum status run_parked(struct consumer *c, const struct units_run *run,
                               enum apply_verdict *verdict, struct diag *diag)
 {
@@ -384,8 +394,8 @@ static enum status run_parked(struct consumer *c, const struct units_run *run,
     return status;
 }
 
-/* Runs the acquired messages that precede unit `next`, or ends the batch
- * there. */
+/* Runs the parked messages that have just got an owner, because they are older
+ * than unit `next`. If one cannot run, the batch ends before that unit. */
 static enum status run_acquired(struct consumer *c, const struct units_run *run,
                                 size_t next, bool *repeat, struct diag *diag)
 {
@@ -449,7 +459,8 @@ static enum status run_together(struct consumer *c, const struct units_run *run,
     struct failure failure;
     enum status status = begin(c, c->batch.units, c->batch.nunits, diag);
 
-    /* A saga's load has already sent the check. */
+    /* In a group, the check of the lease is only queued. Handlers that
+     * can act outside the database must wait for its result. */
     if (status == STATUS_OK && run->unverified)
         status = db_flush(c->env->db, NULL, diag);
     if (status == STATUS_OK)

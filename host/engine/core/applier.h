@@ -5,7 +5,14 @@
  * writes the units that it is given.
  *
  * A unit is one message for one key. Each transaction calls begin, apply for
- * each unit in order, finish, and end.
+ * each unit in order, finish, and end. Read those four and `keys` first; the
+ * other functions serve rebuilds, caches and saga associations.
+ *
+ * An undelivered message is one that has failed, or that waits behind a failed
+ * message of its key. It is stored as a row, and the checkpoint moves past it.
+ *
+ * An alias is the key of an event that finds its saga by an association, such
+ * as a parcel number. The saga that has that number owns the alias.
  */
 #ifndef HOST_ENGINE_CORE_APPLIER_H
 #define HOST_ENGINE_CORE_APPLIER_H
@@ -56,8 +63,8 @@ static inline bool applier_is_alias(struct text key)
 enum alias_owner {
     ALIAS_OWNED,
     ALIAS_AWAITED,  /* no owner yet; the message waits for one */
-    ALIAS_IGNORED,  /* no owner; the message needs none */
-    ALIAS_RELEASED, /* likewise, unless another source may yet acquire it */
+    ALIAS_IGNORED,  /* no owner, and the message is skipped */
+    ALIAS_RELEASED, /* likewise, once no other source can give it an owner */
 };
 
 enum apply_verdict {
@@ -72,8 +79,10 @@ enum apply_verdict {
 enum applier_sharing {
     APPLIER_ALONE,
     APPLIER_SHARES,
-    APPLIER_SHARES_LAST, /* it draws positions, which hold back the mark */
-    APPLIER_QUERIES,     /* its handlers can see what earlier members wrote */
+    /* It appends events. Readers cannot pass their positions until the commit,
+     * so it runs last. */
+    APPLIER_SHARES_LAST,
+    APPLIER_QUERIES, /* its handlers can see what earlier members wrote */
 };
 
 /** Selects the read models that a rebuild has not written again. */
@@ -95,12 +104,14 @@ struct applier_ops {
     /** Handlers may act outside the database, so they must not run before the
      * checkpoints are locked and verified. */
     bool has_effects;
-    /** A page that could not be committed must grow by the newer messages of
-     * all partitions, so none of them may move ahead. */
+    /** The checkpoints of all partitions must move together (see
+     * engine/step/narrow.h), so that a page that could not be committed is
+     * read again with the newer messages of every partition. */
     bool needs_whole_pages;
     /** Optional. Checks that the declaration fits the stored data, before the
      * first batch and after each takeover. Runs in a transaction. REFUSED:
-     * nothing may be applied. `unowned` means OWNER_ANY (owner.h). */
+     * nothing may be applied. `unowned` says that any version of the scripts
+     * may run the consumer (OWNER_ANY in engine/rows/owner.h). */
     enum status (*fits)(void *self, struct db *db, bool unowned,
                         struct diag *diag);
     /** Optional. Whether the consumer declares this table. If a declared table
@@ -122,9 +133,11 @@ struct applier_ops {
      * outlived an idle period, in which a person may have edited rows.
      */
     void (*use_cache)(void *self, size_t *used, bool first, bool aged);
-    /** Optional. What the handlers so far allow. */
+    /** Optional. Whether the consumer may share a transaction, judged by what
+     * its handlers have done so far. */
     enum applier_sharing (*shares)(void *self);
-    /** Optional, around a batch. Sets whether its transaction is a group's. */
+    /** Optional, before and after a batch. Says whether the batch runs in a
+     * group's transaction (engine/step/group.h). */
     void (*join)(void *self, bool on);
     /** Empties the cache. Returns whether the latest batch relied on it. */
     bool (*drop_cache)(void *self);
@@ -176,8 +189,8 @@ struct applier_ops {
     int64_t (*earliest)(void *self);
     /** "script:line" of a queued statement by its tag, or "". */
     const char *(*where)(void *self, int64_t tag);
-    /** A group calls it before the commit, so it must not free what the
-     * queue borrows. */
+    /** Ends the batch. A group calls it before the commit, so it must not free
+     * memory that queued statements still point to. */
     void (*end)(void *self);
     /** Optional, after end. Frees the memory that the next batch would reuse.
      * The engine then frees the units and their messages. */

@@ -7,6 +7,8 @@
 #include "engine/step/group.h"
 #include "engine/step/page_batch.h"
 
+/* The body of the transaction: applies the messages, and queues the new
+ * checkpoints and the query for the next page. */
 static enum status run_locked(struct consumer *c, void *arg,
                               struct transaction_pass *pass, struct diag *diag)
 {
@@ -52,8 +54,9 @@ static enum status page_apply_locked(struct consumer *c,
     return status;
 }
 
-/* Applies a page during recovery: as a whole, or one message per transaction,
- * each of which also counts the next. */
+/* Applies a page whose messages may have crashed a host. Each attempt is stored
+ * before it is made, so that a further crash counts. With one message per
+ * transaction, each commit also stores the attempt of the next message. */
 static enum status page_recover(struct consumer *c, const struct poll *poll,
                                 struct diag *diag)
 {
@@ -72,8 +75,9 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
     return status;
 }
 
-/* Applies the page as a group of one. Sets *done unless the locked path must
- * repeat it. */
+/* The fast way: sends the writes and COMMIT without reading the checkpoints
+ * first, and lets the server verify them (engine/step/group.h). If that fails,
+ * *done is false, and page_apply_locked repeats the page. */
 static enum status page_apply_pipelined(struct consumer *c,
                                         const struct poll *poll, bool *done,
                                         struct diag *diag)
@@ -105,7 +109,9 @@ enum status page_apply(struct consumer *c, const struct poll *poll,
     enum status status = STATUS_OK;
     bool done = false;
 
-    if (c->page.count == 0) /* only the page's holes are stored */
+    /* An empty page of a table source has positions that may still commit. They
+     * are stored with the checkpoints. */
+    if (c->page.count == 0)
         return page_apply_locked(c, poll, false, diag);
     if (recovery_is_of(c, poll))
         return page_recover(c, poll, diag);

@@ -1,12 +1,14 @@
 /*
  * A step checks the declaration, and then does the first of these that has
- * work: retries, deadlines, the end of a rebuild, a gap, the next page. While
- * consumer_is_levelling holds, it only applies pages.
+ * work: retries, deadlines, the end of a rebuild, a gap (messages that were
+ * deleted unread), the next page. A page is the result of one read of the
+ * topic. A consumer that is "levelling" brings all its partitions to one
+ * position (see consumer_is_levelling), and only applies pages meanwhile.
  *
  * Invariant: a step does one kind of work. Retries and deadlines that have
  * worked give up their next chance (`yields`), so a backlog of either does not
  * starve the pages. Retries keep their priority only while a partition is
- * blocked, or during a drain (engine/batch/drain.h).
+ * blocked, or for a saga with associations (engine/batch/drain.h).
  *
  * Example: 5,000 deadlines are due while new orders arrive. One step fires a
  * batch of deadlines, the next applies a page of orders, and so on. With fixed
@@ -111,7 +113,8 @@ static enum status handle_idle(struct consumer *c, int64_t topic_start,
     return STATUS_OK;
 }
 
-/* The retry that follows may halt the consumer, which then saves nothing. */
+/* Saves the checkpoints now. The next step retries the message that had halted
+ * the consumer, and a consumer that halts again saves nothing. */
 static enum status end_levelling(struct consumer *c, bool *worked,
                                  struct diag *diag)
 {
@@ -131,6 +134,9 @@ static enum status skip_empty_page(struct consumer *c, const struct poll *poll,
     return checkpoint_cache_save(c, diag);
 }
 
+/* In a steady stream of messages, reduces the poll to the partitions that have
+ * one, so that the commit locks and writes fewer checkpoints. The progress of
+ * the others stays in memory. */
 static void narrow(struct consumer *c, struct poll *poll)
 {
     if (!c->env->live || c->applier.ops->needs_whole_pages || c->retries.any ||
@@ -163,8 +169,10 @@ static enum status apply_page(struct consumer *c, const struct poll *poll,
     c->live.applied_at = began;
     checkpoint_cache_begin_page(c);
     status = page_apply(c, poll, diag);
+    /* The query for the next page was sent with the pending commit. Its result
+     * must be read before other work uses the connection. */
     if (status == STATUS_OK && pending_commit_is_of(c))
-        poll_fetch(c, poll); /* before other work uses the connection */
+        poll_fetch(c, poll);
     else if (status == STATUS_OK && c->batch.one_by_one == 0 && !recovering &&
              c->live.blocked_at == 0)
         consumer_adapt(c, c->page.count, clock_monotonic() - began,
@@ -173,6 +181,9 @@ static enum status apply_page(struct consumer *c, const struct poll *poll,
     return status;
 }
 
+/* Reads the messages up to the high-water mark, below which no writer can still
+ * commit, and applies them. A commit of the previous page may still be pending
+ * (engine/batch/pending_commit.h). */
 static enum status next_page(struct consumer *c,
                              const struct high_water_mark *mark, bool *worked,
                              struct diag *diag)
@@ -254,8 +265,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     return next_page(c, mark, worked, diag);
 }
 
-/* An alias can lead to any partition, so its consumer waits while a handover
- * leaves some partitions with another process. */
+/* An association can lead to a saga in any partition, so such a consumer runs
+ * only while this process holds all of its leases. */
 static bool has_leases(const struct consumer *c)
 {
     return c->leases.count > 0 &&
@@ -276,12 +287,14 @@ enum status step_consumer(struct consumer *c,
         status = step(c, mark, worked, diag);
     else
         applier_drop_cache(&c->applier);
-    /* A wait outside a batch, such as that of a save, needs a pause too. */
+    /* A lock timeout outside a batch, for example while saving checkpoints,
+     * also makes the consumer rest (engine/batch/blocked.h). */
     if (brief && status == STATUS_CONFLICT && db_is_lock_timeout(diag) &&
         blocked_left(c) == 0)
         (void)blocked_note(c, clock_monotonic() - began, diag);
     blocked_suspect(c, status, diag);
-    /* The other sources have waited for the end of the drain. */
+    /* The consumer's other sources could not run during the drain, so its end
+     * counts as work and leads to another round. */
     *worked |= drained && c->sources.count > 1 && !drain_is_due(c);
     fire_note(c);
     return status;

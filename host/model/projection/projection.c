@@ -1,3 +1,11 @@
+/*
+ * A batch has one slot per key, with the row that was loaded and the Lua state
+ * that its handlers change. projection_begin loads the slots, projection_apply
+ * runs one handler, and projection_finish writes the changed slots.
+ *
+ * `topic` is the read model topic, which reports each change to other
+ * consumers. A row is stale if a running rebuild has not written it again yet.
+ */
 #include "model/projection/projection.h"
 
 #include "base/memory.h"
@@ -41,7 +49,8 @@ static enum status projection_begin(void *self, struct db *db,
 
     if (!p->cached || replay_epoch != p->replay_epoch)
         state_cache_clear(&p->slots.cache);
-    if (replay_epoch > 0) /* rows of the previous epoch remain */
+    /* During a rebuild, a key that is not cached may still have a stale row. */
+    if (replay_epoch > 0)
         p->slots.cache.complete = false;
     p->units = units;
     p->nunits = count;
@@ -250,7 +259,8 @@ static enum status projection_apply(void *self, struct db *db, size_t unit,
     }
     if (status != STATUS_FAILED)
         return status;
-    /* a failed query has aborted the transaction */
+    /* The failure is undone in memory if possible. After a failed query, or if
+     * the earlier units give another state now, the batch must be repeated. */
     *verdict = !handler_sql_call_undo(p->sql) || !rebuild_slot(p, slot)
                    ? APPLY_STUCK
                    : APPLY_FAILED;

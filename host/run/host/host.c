@@ -1,3 +1,7 @@
+/*
+ * Read this file from host_step, which is one round of a worker. The files
+ * host_*.c each do one part of a round, and host_parts.h declares them.
+ */
 #include "run/host/host.h"
 
 #include "app/call_connection.h"
@@ -38,8 +42,8 @@ static void host_free(struct host *host)
     mem_free(host);
 }
 
-/* A deployment activates its consumers last, so that a host that cannot start
- * takes no consumers from running hosts. */
+/* Activation takes the consumers from the hosts of the old version. It comes
+ * last, so that those hosts keep running if this one cannot start. */
 enum status host_start_all(struct host *host,
                            const struct deployment *deployment,
                            struct diag *diag)
@@ -126,6 +130,7 @@ enum status host_open(struct application *app,
     return STATUS_OK;
 }
 
+/* Saves the checkpoints and releases the leases. */
 static enum status leave(struct host *host, struct diag *diag)
 {
     enum status status = host_save(host, diag);
@@ -186,8 +191,8 @@ static enum status refresh(struct host *host, enum status status,
     return status;
 }
 
-/* Consumers, publishers and inboxes have leases; the listeners of jobs do not.
- */
+/* Whether a lock wait of one consumer would delay other work. The coordinator
+ * counts all work that has leases, which job handlers and schedules lack. */
 static bool has_several_tasks(const struct host *host)
 {
     return host->lease.coordinator.count +
@@ -257,7 +262,9 @@ static void count_progress(const struct host *host,
     }
 }
 
-/* Runs the polls that are due before the consumers take their steps. */
+/* Renews the leases, and reads the high-water marks and operators' changes. If
+ * new messages have woken an idle worker, the round hurries: it postpones the
+ * periodic polls to the next round (host_hurry.h). */
 static enum status prepare_round(struct host *host, bool *worked,
                                  struct diag *diag)
 {
@@ -290,6 +297,8 @@ static enum status prepare_round(struct host *host, bool *worked,
     return status;
 }
 
+/* Consumers that have caught up go first, in shared transactions. Each consumer
+ * then gets one step, and the features' tasks, such as jobs, follow. */
 enum status host_step(struct host *host, struct host_progress *progress,
                       struct diag *diag)
 {
@@ -309,7 +318,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
     if (status == STATUS_OK)
         status = host_compact(host, diag);
     worked |= host_fill_empties(host, !worked);
-    worked |= !host->fill.known; /* a topic that was switched on is unfilled */
+    /* A read model topic that was just switched on may still need its rows. */
+    worked |= !host->fill.known;
     host->worked = status == STATUS_OK && worked;
     progress->idle = status == STATUS_OK && !worked && !host->marks_wait &&
                      !cleanup_has_more(&host->cleanup);

@@ -1,3 +1,12 @@
+/*
+ * Each operation has two halves. handler_NAME is called from C, and fills a
+ * struct handler_job with the arguments. enter_NAME then runs inside Lua's
+ * protected call, where it may raise errors and must own no resources.
+ *
+ * A slot is the index of a state in a Lua table, which keeps the states between
+ * the calls of a batch. A part is one of the events into which an upcast step
+ * has split a stored event; most events have one part.
+ */
 #include "script/call/handler_call.h"
 
 #include "base/memory.h"
@@ -144,7 +153,7 @@ static int apply_state_part(lua_State *L, struct handler_job *job)
 {
     int first = lua_gettop(L) + 1;
 
-    /* the previous part deleted the state */
+    /* If the previous part deleted the state, this part gets a new one. */
     if (job->outcome == HANDLER_DELETED) {
         fill_initial(L, job);
         if (job->failed)
