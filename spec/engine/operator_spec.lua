@@ -25,7 +25,7 @@ local FILES = { ["sql/ledger.sql"] = kit.LEDGER_SQL }
 
 -- The manual's table of transitions, by state and action.
 local function manual()
-  local text = assert(process.read_file(folder.source "docs/operate/consumers.md"))
+  local text = assert(process.read_file(folder.source "docs/reference/rules/repairs.md"))
   local head, rows = text:match "\n| state |([^\n]*)|\n|[- |]+|\n(.-)\n\n"
   local verbs, transitions = {}, {}
   for verb in head:gmatch "([^|]+)" do verbs[#verbs + 1] = verb:match "^%s*(.-)%s*$" end

@@ -1,4 +1,4 @@
--- Runs the commands of one section of docs/operate/troubleshooting.md, in the page's order.
+-- Runs the commands of one section of the troubleshooting page or the repairs page, in the page's order.
 --
 -- A command is a line of an `sh` block, or the "$ " line of a `text` block. The rest of a `text` block must appear in
 -- the output: "..." stands for any part of a line, and a number for any number.
@@ -6,7 +6,8 @@ local folder = require "spec.support.folder"
 local manual = require "spec.support.manual"
 local process = require "spec.support.process"
 
-local PAGE = process.read_file(folder.source "docs/operate/troubleshooting.md") .. "\n#"
+-- The keys are the pages' names in spec/support/manual.lua.
+local PAGES = { troubleshooting = "docs/operate/troubleshooting.md", ["rules/repairs"] = "docs/reference/rules/repairs.md" }
 
 local Recipe = {}
 Recipe.__index = Recipe
@@ -43,7 +44,7 @@ end
 
 --- add_script(): saves the section's Lua example among the handlers.
 function Recipe:add_script()
-  self.app:write("handlers/repair.lua", manual.script(manual.code("troubleshooting: " .. self.heading)))
+  self.app:write("handlers/repair.lua", manual.script(manual.code(self.example)))
 end
 
 function Recipe:finish()
@@ -51,8 +52,17 @@ function Recipe:finish()
   if step then error("the spec did not run " .. step.line) end
 end
 
+local function find_section(heading)
+  for page, path in pairs(PAGES) do
+    local text = process.read_file(folder.source(path)) .. "\n#"
+    local section = text:match("# " .. heading:gsub("%p", "%%%0") .. "\n(.-)\n#")
+    if section then return section, page end
+  end
+  error("no page has the recipe " .. heading)
+end
+
 return function(app, heading)
-  local section = assert(PAGE:match("# " .. heading:gsub("%p", "%%%0") .. "\n(.-)\n#"), heading)
+  local section, page = find_section(heading)
   local steps = {}
   for language, block in section:gmatch "```(%a+)\n(.-)```" do
     if language == "sh" then
@@ -62,5 +72,5 @@ return function(app, heading)
       steps[#steps + 1] = { line = line, excerpt = excerpt }
     end
   end
-  return setmetatable({ app = app, heading = heading, steps = steps, done = 0 }, Recipe)
+  return setmetatable({ app = app, example = page .. ": " .. heading, steps = steps, done = 0 }, Recipe)
 end

@@ -1,4 +1,4 @@
--- Stages each incident of docs/operate/troubleshooting.md, and follows the page's recipe.
+-- Stages each incident of docs/operate/troubleshooting.md and docs/reference/rules/repairs.md, and follows the page's recipe.
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local json = require("moontide").json

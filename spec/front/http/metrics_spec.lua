@@ -9,7 +9,7 @@ local process = require "spec.support.process"
 local json = application.json
 local ALERTS = process.read_file "examples/monitoring/alerts.yml"
 local DASHBOARD = process.read_file "examples/monitoring/dashboard.json"
-local MANUAL = process.read_file "docs/operate/metrics.md"
+local MANUAL = process.read_file "docs/reference/metrics.md"
 
 local HANDLERS = [[
 local moontide = require "moontide"
