@@ -7,6 +7,7 @@ import pathlib
 import sys
 from collections.abc import Iterable, Iterator
 
+import codes_page
 import lua_pages
 import settings_page
 import subcommands_page
@@ -19,6 +20,7 @@ def generated(program: str) -> Iterator[tuple[str, str, Iterable[str]]]:
     """Each page's name, source and paragraphs."""
     yield "subcommands.md", "moontide help", subcommands_page.paragraphs(program)
     yield "settings.md", settings_page.SOURCE, settings_page.paragraphs(ROOT)
+    yield "codes.md", codes_page.SOURCE, codes_page.paragraphs()
     for name, paragraphs in lua_pages.pages(ROOT).items():
         yield name, lua_pages.SOURCE, paragraphs
 
