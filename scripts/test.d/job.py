@@ -12,7 +12,7 @@ from lane import ROOT, Log
 from outcome import Outcome
 
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
-# CONTRIBUTING.md explains them.
+# docs/internals/testing.md explains them.
 TAGS = {"#wide", "#asan", "#central"}
 
 

@@ -20,7 +20,7 @@ from lane import LONG_LIMIT, ROOT, Log
 from outcome import Outcome, count_tap
 
 PRESET = "libraries"
-# The conda-forge package of each library. docs/start/install.md lists the versions.
+# The conda-forge package of each library. docs/reference/installation.md lists the versions.
 PACKAGES = {
     "libpq": "libpq=18.6",
     "libmysqlclient": "mysql-devel=9.6.0",

@@ -21,7 +21,7 @@
 #include "engine/rows/registry.h"
 #include "store/schema/state_table.h"
 
-/** docs/internals/internals.md draws the transitions. */
+/** docs/internals/deployments.md draws the transitions. */
 enum owner_role {
     OWNER_NONE,     /* nothing is stored, so any declaration may run */
     OWNER_ANY,      /* the deployed declaration cannot run yet, so any may */

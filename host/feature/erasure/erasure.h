@@ -1,6 +1,6 @@
 /*
  * Erasure -- forgets a subject: rewrites its events and every copy that can be
- * reached, and reports the rest. docs/internals/internals.md explains the
+ * reached, and reports the rest. docs/internals/storage.md explains the
  * order.
  */
 #ifndef HOST_FEATURE_ERASURE_ERASURE_H

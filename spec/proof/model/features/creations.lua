@@ -1,5 +1,5 @@
 --- A command that keeps beginning streams decides on the stored stream, although a server's consumer buffers it on an
--- empty one without a read (docs/internals/internals.md). A wrong assumption costs one more run, and no attempt.
+-- empty one without a read (docs/internals/optimizations.md). A wrong assumption costs one more run, and no attempt.
 local kit = require "kit"
 
 kit.script [[
