@@ -54,7 +54,9 @@ def build(work: pathlib.Path) -> int:
         "theme": {"name": "readthedocs", "custom_dir": str(HERE / "theme"), "highlightjs": False,
                   "search_index_only": True},
         "markdown_extensions": [{"codehilite": {"noclasses": True, "guess_lang": False}},
-                                {"toc": {"permalink": True}}]}), encoding="utf-8")
+                                {"toc": {"permalink": True}},
+                                # Numbered rules continue after a table.
+                                "sane_lists"]}), encoding="utf-8")
     return subprocess.call([sys.executable, "-m", "mkdocs", "build", "--strict"], cwd=work)
 
 
