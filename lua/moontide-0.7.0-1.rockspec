@@ -1,8 +1,8 @@
 -- Run from the root of a checkout, after `scripts/setup build`:
---   luarocks --lua-version 5.1 make lua/moontide-0.6.0-1.rockspec
+--   luarocks --lua-version 5.1 make lua/moontide-0.7.0-1.rockspec
 rockspec_format = "3.0"
 package = "moontide"
-version = "0.6.0-1"
+version = "0.7.0-1"
 source = { url = "git+file://." } -- required, but `luarocks make` does not use it
 description = {
   summary = "The testing kit of Moontide, an event processing host",
