@@ -241,7 +241,8 @@ local STATUS = { declaration = "'c' will be halted", totals = "'c' will be halte
 
 local BLOCKS = { halt = true, accept = true, refuse = true }
 local MANUAL = {}
-for change, start, reload in read "docs/operate/deploying.md":gmatch "\n| `([%w-]+)` | (%l+) | (%l+) |" do
+local ENTRY = "\n### plan/([%w-]+)\n[^#]-Verdicts:%s+`(%l+)`%s+at%s+a%s+start,%s+`(%l+)`%s+at%s+a%s+reload"
+for change, start, reload in read "docs/reference/codes.md":gmatch(ENTRY) do
   MANUAL[change] = { start = start, reload = reload }
 end
 

@@ -1,4 +1,4 @@
-"""Deployments that change keys, restart the host or are refused (docs/operate/deploying.md)."""
+"""Deployments that change keys, restart the host or are refused (docs/reference/rules/deployments.md)."""
 
 import dataclasses
 import random

@@ -1,4 +1,4 @@
-"""The two versions of a projection in a side-by-side rebuild (docs/operate/side-by-side.md)."""
+"""The two versions of a projection in a side-by-side rebuild (docs/reference/rules/rebuilds.md)."""
 
 from typing import TYPE_CHECKING
 

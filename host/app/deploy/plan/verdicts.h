@@ -1,6 +1,6 @@
 /*
  * Verdicts -- what a start and a reload do about each kind of change.
- * docs/operate/deploying.md has the same table, and a spec compares the two.
+ * docs/reference/codes.md has the same verdicts, and a spec compares the two.
  */
 #ifndef HOST_APP_DEPLOY_PLAN_VERDICTS_H
 #define HOST_APP_DEPLOY_PLAN_VERDICTS_H
