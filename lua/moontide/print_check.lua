@@ -121,7 +121,7 @@ return {
     declarations(out, report)
     if #report.exposed > 0 then
       out:say ""
-      out:say "Exposed without strict = true (see docs/guide/values.md#strict-mode)"
+      out:say "Exposed without strict = true (see docs/guide/event-types.md#strict-mode)"
     end
     for _, note in ipairs(report.exposed) do out:say("  %s", note) end
     out:say ""

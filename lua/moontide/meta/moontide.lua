@@ -112,13 +112,13 @@ function Ctx:now() end
 ---@field metadata? table correlation_id and causation_id are added
 ---@field revision? integer the revision of the payload
 ---@field occurred_at? string RFC 3339
----@field after? number | string typed events: delays the jobs
----@field at? string typed events: the due time of the jobs, RFC 3339
----@field unique? string typed events: keeps a listener's waiting job with this text
+---@field after? number | string job payloads: delays the jobs
+---@field at? string job payloads: the due time of the jobs, RFC 3339
+---@field unique? string job payloads: keeps a listener's waiting job with this text
 ---@field replace? boolean with `unique`: replaces the waiting job instead
----@field priority? integer typed events: -100 to 100; a lower number starts first
+---@field priority? integer job payloads: -100 to 100; a lower number starts first
 
---- Emits a captured event, or starts the jobs of a typed event, in the current transaction. Listeners and sagas only.
+--- Emits a captured event, or starts the jobs of a job payload, in the current transaction. Listeners and sagas only.
 ---@param type string
 ---@param payload? any
 ---@param options? moontide.EmitOptions
@@ -150,7 +150,7 @@ function Ctx:read(projection, key) end
 ---@overload fun(self: table, decision: string, args?: table, options?: table): table[]?, string?, any
 function Ctx:dispatch(aggregate, id, command, args, options) end
 
---- Repeating an id with the same content stages one message. Repeating it with different
+--- Repeating an id with the same content queues one message. Repeating it with different
 --- content is an error.
 ---@class moontide.PublishOptions
 ---@field id? string a UUID, or any text that identifies the message
@@ -162,7 +162,7 @@ function Ctx:dispatch(aggregate, id, command, args, options) end
 ---@field execution_id? string UUID
 ---@field traceparent? string defaults to that in the event's metadata
 
---- Stages a message for a declared publisher in the current transaction. Listeners and sagas
+--- Queues a message for a declared publisher in the current transaction. Listeners and sagas
 --- only.
 ---@param publisher string
 ---@param type string
@@ -259,7 +259,7 @@ function Ctx:reply(type, payload, options) end
 ---@field renamed_from? string | string[] former names whose progress and data it takes over
 ---@field on_change? "rebuild"|"side-by-side" rebuild instead of halting when the declaration changes
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
----@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
+---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one worker
 ---@field key? fun(event: moontide.Event): moontide.Key, ... default: the message's key
 ---@field fields? table<string, moontide.Type> columns of the query table
 ---@field initial? fun(key: string): table returns the state of a new key; default {}
@@ -277,7 +277,7 @@ function Ctx:reply(type, payload, options) end
 ---@field renamed_from? string | string[] former names whose progress and data it takes over
 ---@field on_change? "rebuild" rebuild instead of halting when the declaration changes
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
----@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
+---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one worker
 ---@field key? fun(event: moontide.Event): moontide.Key, ... default: the message's key
 ---@field tables? moontide.Sql path of a DDL file, or one per dialect
 ---@field reset? fun(ctx: moontide.Ctx) empties the tables
@@ -294,7 +294,7 @@ function moontide.projection(name) end
 function moontide.sql_projection(name) end
 
 ---@class moontide.ListenerSpec
----@field delivery? "sync" | "deferred" for typed events; otherwise `start` is required
+---@field delivery? "sync" | "deferred" for job payloads; otherwise `start` is required
 ---@field concurrency? integer the most handlers that run or wait at once
 ---@field rate? number | string starts per second, or text like "600/m"
 ---@field ordered? boolean deferred: one job per key at a time, in order
@@ -313,7 +313,7 @@ function moontide.sql_projection(name) end
 ---@field retry? moontide.Retry the attempts and their delays; default: the setting `retry`
 ---@field on_error? moontide.OnError the policy after the last attempt; default: the setting `on_error`
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
----@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
+---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one worker
 ---@field on table<string, moontide.SqlHandler> handlers by event type; "*" receives all other types
 
 --- Declares a listener. Its database effects happen once per message.
@@ -321,7 +321,7 @@ function moontide.sql_projection(name) end
 ---@return fun(spec: moontide.ListenerSpec): moontide.Declaration
 function moontide.listener(name) end
 
---- The saga instance passed to a handler.
+--- The saga passed to a handler.
 ---@class moontide.Saga
 ---@field id string the result of the declaration's `id`, as text
 ---@field state table change it in place or assign a new table
@@ -355,7 +355,7 @@ function Saga:dissociate(name, value) end
 ---@field reply_to? string the name or destination of one of the receiver's publishers
 ---@field deadline? string the timeout handler in `deadlines`; by default the request's type
 
---- Stages a request. Either the reply's handler or the timeout handler will run.
+--- Queues a request. Either the reply's handler or the timeout handler will run.
 ---@param publisher string
 ---@param type string
 ---@param payload any
@@ -422,7 +422,7 @@ function Saga:complete() end
 ---@field throttle? boolean with `call`: status 429 slows the calls down
 ---@field retry? moontide.Retry with `call`: the delays between attempts; default: the saga's
 ---@field message? moontide.StepMessage returns the payload
----@field succeeds? string | string[] success reply types; if omitted, the step is done once staged
+---@field succeeds? string | string[] success reply types; if omitted, the step is done once queued
 ---@field fails? string | string[] failure reply types
 ---@field timeout? number | string how long to wait for a reply
 ---@field compensate? moontide.Compensation | false how to undo the step; required before the pivot
@@ -451,7 +451,7 @@ function Saga:complete() end
 ---@field on_end? fun(saga: moontide.Saga, outcome: "Completed" | "Cancelled", ctx: moontide.Ctx) with steps
 ---@field deadlines? table<string, moontide.DeadlineHandler> handlers by deadline name
 ---@field initial? fun(id: string): table returns the state of a new saga; default {}
----@field restart? boolean whether a start event begins a new instance of a completed saga
+---@field restart? boolean whether a start event begins a completed saga again
 ---@field unknown? "ignore" | "dead_letter" | "error" the policy for events without a saga
 ---@field start? "now" | "beginning" where the first run starts reading; default "beginning"
 ---@field source? moontide.Source | moontide.Source[] the topics to read; default "event-store"
@@ -459,7 +459,7 @@ function Saga:complete() end
 ---@field retry? moontide.Retry the attempts and their delays; default: the setting `retry`
 ---@field on_error? moontide.OnError the policy after the last attempt; default: the setting `on_error`
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
----@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
+---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one worker
 
 --- Declares a saga, which keeps state per id and causes effects.
 ---@param name string
@@ -495,7 +495,7 @@ function moontide.saga(name) end
 ---@field source? string the CloudEvents source
 ---@field headers? table<string, string> values may have placeholders such as {id}
 ---@field ordering_key? "aggregate" | "key" the default ordering key of ctx:publish
----@field relay? boolean false: another program sends the staged messages
+---@field relay? boolean false: another program sends the queued messages
 
 --- The result of a route's `map`.
 ---@class moontide.RoutedMessage
@@ -589,9 +589,9 @@ function moontide.query(name) end
 ---@field retry? moontide.Retry the attempts and their delays; default: the publisher's
 ---@field on_error? "halt" | "dead_letter_key" | "dead_letter" | "skip" | function the policy after the last attempt
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
----@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
+---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one worker
 
---- Forwards a topic to a publisher without staging rows.
+--- Forwards a topic to a publisher without queuing rows.
 ---@param name string
 ---@return fun(spec: moontide.RouteSpec): moontide.Declaration
 function moontide.route(name) end
@@ -651,31 +651,31 @@ function moontide.source(name) end
 --- Converts a payload without a function. The fields apply in this order; `default` fills in missing fields.
 ---@class moontide.UpcastTable
 ---@field rename? table<string, string> new names by old name
----@field default? table<string, any> values for missing members
----@field remove? string[] the members to delete
+---@field default? table<string, any> values for missing fields
+---@field remove? string[] the fields to delete
 
 ---@alias moontide.UpcastStep moontide.UpcastTable | fun(payload: any): any
 
---- Replacements are keyed by member, or by a path such as "contact.phone". "{token}" in a text differs by subject.
+--- Replacements are keyed by field, or by a path such as "contact.phone". "{token}" in a text differs by subject.
 ---@class moontide.Personal
----@field subject? string the member or tag that identifies the person
+---@field subject? string the field or tag that identifies the person
 ---@field stream? boolean whether the id of the event's stream is the subject
----@field erase? table<string, any> replacements for members of the payload
----@field metadata? table<string, any> replacements for members of the metadata
----@field revisions? table<integer, table<string, any>> replacements for the stored members of older revisions
+---@field erase? table<string, any> replacements for fields of the payload
+---@field metadata? table<string, any> replacements for fields of the metadata
+---@field revisions? table<integer, table<string, any>> replacements for the stored fields of older revisions
 
 ---@class moontide.EventTypeSpec
 ---@field revision? integer the newest revision; default 0
 ---@field upcast? table<integer, moontide.UpcastStep> keyed by the revision to convert from, without gaps
 ---@field into? string[] types of the parts that a step may split an event into
----@field corrections? table<string, table|"ignore"> by the id of a stored event: the members to change when it is read
+---@field corrections? table<string, table|"ignore"> by the id of a stored event: the fields to change when it is read
 ---@field fields? table<string, moontide.Type> payload fields, validated on append
----@field extra_fields? boolean allows undeclared members, also in nested records
----@field tags? table<integer|string, string|string[]> members or paths that decisions select by, also by tag name
----@field personal? moontide.Personal the members that `moontide forget` replaces
+---@field extra_fields? boolean allows undeclared fields, also in nested records
+---@field tags? table<integer|string, string|string[]> fields or paths that decisions select by, also by tag name
+---@field personal? moontide.Personal the fields that `moontide forget` replaces
 ---@field archive? boolean archive its events although they have tags
 ---@field store? "log" | "typed" "typed": a table of its own instead of a topic
----@field recorded? boolean typed: store it even without a deferred listener
+---@field recorded? boolean typed: store it even without a job handler
 ---@field table? string typed: the name of its table
 
 --- Declares the payload of an event type and how to upcast older revisions.
@@ -703,7 +703,7 @@ function CommandCtx:now() end
 ---@class moontide.Rejection
 
 --- The result of a command: a rejection, one event, a list of events, or nil for no events.
---- Typed events among them are emitted after the others were appended.
+--- Job payloads among them are emitted after the others were appended.
 ---@alias moontide.Decision moontide.Rejection | table | table[] | nil
 ---@alias moontide.Command fun(state: table, args: any, ctx: moontide.CommandCtx): moontide.Decision
 ---@alias moontide.Apply fun(state: table, event: moontide.Event): table | nil
@@ -800,7 +800,7 @@ function moontide.bytes(s) end
 ---@return table
 function moontide.permanent(message) end
 
---- Ends the handler of a deferred listener. The job runs again later without using an attempt.
+--- Ends the job handler. The job runs again later without using an attempt.
 ---@param duration number | string
 function moontide.snooze(duration) end
 
@@ -815,11 +815,11 @@ function moontide.breakpoint() end
 ---@field occurred_at? string
 ---@field aggregate_type? string
 ---@field aggregate_id? string
----@field after? number | string a command's typed event: delays the jobs
----@field at? string a command's typed event: the due time of the jobs, RFC 3339
----@field unique? string a command's typed event: keeps a listener's waiting job with this text
+---@field after? number | string a command's job payload: delays the jobs
+---@field at? string a command's job payload: the due time of the jobs, RFC 3339
+---@field unique? string a command's job payload: keeps a listener's waiting job with this text
 ---@field replace? boolean with `unique`: replaces the waiting job instead
----@field priority? integer a command's typed event: -100 to 100; a lower number starts first
+---@field priority? integer a command's job payload: -100 to 100; a lower number starts first
 
 --- An event to append, to return from a command, or to test a handler with.
 ---@param type string
@@ -1018,7 +1018,7 @@ function moontide.decimal.compare(x, y) end
 ---@field max? integer the most characters; NUL is refused too
 
 ---@class moontide.RecordOptions: moontide.NestedOptions
----@field extra_fields? boolean allows undeclared members, also in nested records
+---@field extra_fields? boolean allows undeclared fields, also in nested records
 
 ---@class moontide.NestedOptions
 ---@field optional? boolean may be nil or null
@@ -1094,7 +1094,7 @@ function moontide.types.list(of, options) end
 ---@return moontide.Type
 function moontide.types.set(of, options) end
 
---- An object with these members. For arguments and payloads, not for columns.
+--- An object with these fields. For arguments and payloads, not for columns.
 ---@param fields table<string, moontide.Type>
 ---@param options? moontide.RecordOptions
 ---@return moontide.Type

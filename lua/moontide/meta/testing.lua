@@ -106,7 +106,7 @@ function testing.prove(declaration, events, options) end
 ---@field reason string?
 ---@field details any
 ---@field events { type: string, revision: integer, payload: any, metadata: table }[]
----@field typed table[] the typed events, with `type`, `payload`, `metadata` and their options; `after` is in seconds
+---@field typed table[] the job payloads, with `type`, `payload`, `metadata` and their options; `after` is in seconds
 ---@field state table after these events
 local Outcome = {} -- luacheck: ignore 241
 
@@ -125,8 +125,8 @@ function Outcome:accepts() end
 ---@return moontide.testing.Outcome
 function Outcome:emits(...) end
 
---- Checks that the command was accepted with exactly these typed events. `emits` compares only the others.
----@param ... table the exact typed events expected; payloads and given options are compared
+--- Checks that the command was accepted with exactly these job payloads. `emits` compares only the others.
+---@param ... table the exact job payloads expected; payloads and given options are compared
 ---@return moontide.testing.Outcome
 function Outcome:emits_typed(...) end
 
@@ -184,7 +184,7 @@ function Host:append(aggregate, id, events, options) end
 ---@return { position: integer }[]
 function Host:insert(source, key, events) end
 
---- Emits a captured or typed event, as `ctx:emit` does.
+--- Emits a captured or job payload, as `ctx:emit` does.
 ---@param event_type string
 ---@param payload any
 ---@param options? moontide.EmitOptions
@@ -196,7 +196,7 @@ function Host:emit(event_type, payload, options) end
 ---@return { position: integer, id: string, type: string, key?: string, payload: any, metadata?: table }[]
 function Host:emitted(event_type) end
 
---- The messages that are staged for publishers.
+--- The messages that are queued for publishers.
 ---@param publisher? string
 ---@param status? "scheduled" | "pending" | "processing" | "published" | "parked"
 ---@return moontide.testing.Published[]
@@ -490,7 +490,7 @@ function Saga:start(event, work) end
 ---@return moontide.testing.Saga
 function Saga:give(event, work) end
 
---- Returns the messages staged since the last call and marks them as sent.
+--- Returns the messages queued since the last call and marks them as sent.
 ---@return moontide.testing.Published[]
 function Saga:relay() end
 
@@ -556,7 +556,7 @@ function Saga:redeliver() end
 ---@return moontide.testing.Saga
 function Saga:restart() end
 
---- The messages that it has staged.
+--- The messages that it has queued.
 ---@param publisher? string
 ---@param status? "pending" | "processing" | "published" | "parked"
 ---@return moontide.testing.Published[]
@@ -664,7 +664,7 @@ function luassert.rejected(outcome, reason, details) end
 ---@param payload? any for a host: { key, payload, count }
 function luassert.emitted(outcome, type, payload) end
 
---- Asserts that a message was staged for a publisher; `key` is its ordering key.
+--- Asserts that a message was queued for a publisher; `key` is its ordering key.
 ---@param host moontide.testing.Host
 ---@param publisher string
 ---@param type? string
