@@ -1,4 +1,4 @@
--- Follows docs/guide/typed-evolution.md block by block. In an output, "..." stands for any text.
+-- Follows docs/reference/changing-job-payloads.md block by block. In an output, "..." stands for any text.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -34,7 +34,7 @@ dialect.each(function(database)
   it("delivers the outstanding job of the tutorial", function()
     local app = application.new { database = database }
     finally(function() app:close() end)
-    for kind, text in process.read_file("docs/guide/typed-evolution.md"):gmatch "```(%a+)\n(.-)```" do
+    for kind, text in process.read_file("docs/reference/changing-job-payloads.md"):gmatch "```(%a+)\n(.-)```" do
       BLOCKS[kind](app, text)
     end
     assert.equal(1, app:count "MOONTIDE_JOBS WHERE listener = 'notify-driver' AND status = 'done' AND attempts = 1")
