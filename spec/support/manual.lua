@@ -1,8 +1,8 @@
 -- The Lua and SQL examples of the manual, and the means to run them.
 --
 -- An example is named after its page and heading, as in "sql: Upserts" or "rules/sql: Catching SQL errors". Further
--- examples under the same heading end in " (2)", " (3)" and so on. scripts/lib/guides.py runs the opening of each guide,
--- so those blocks need no case.
+-- examples under the same heading end in " (2)", " (3)" and so on. scripts/lib/guides.py runs the opening of each
+-- guide, so those blocks need no case.
 local assert = require "luassert"
 local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"

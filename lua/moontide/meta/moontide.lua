@@ -118,7 +118,7 @@ function Ctx:now() end
 ---@field replace? boolean with `unique`: replaces the waiting job instead
 ---@field priority? integer job payloads: -100 to 100; a lower number starts first
 
---- Emits a captured event, or starts the jobs of a job payload, in the current transaction. Listeners and sagas only.
+--- Emits a captured event, or a job payload that starts jobs, in the current transaction. Listeners and sagas only.
 ---@param type string
 ---@param payload? any
 ---@param options? moontide.EmitOptions
@@ -451,7 +451,7 @@ function Saga:complete() end
 ---@field on_end? fun(saga: moontide.Saga, outcome: "Completed" | "Cancelled", ctx: moontide.Ctx) with steps
 ---@field deadlines? table<string, moontide.DeadlineHandler> handlers by deadline name
 ---@field initial? fun(id: string): table returns the state of a new saga; default {}
----@field restart? boolean whether a start event begins a completed saga again
+---@field restart? boolean whether a start event begins a new saga after the previous one has completed
 ---@field unknown? "ignore" | "dead_letter" | "error" the policy for events without a saga
 ---@field start? "now" | "beginning" where the first run starts reading; default "beginning"
 ---@field source? moontide.Source | moontide.Source[] the topics to read; default "event-store"

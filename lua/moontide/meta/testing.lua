@@ -184,7 +184,7 @@ function Host:append(aggregate, id, events, options) end
 ---@return { position: integer }[]
 function Host:insert(source, key, events) end
 
---- Emits a captured or job payload, as `ctx:emit` does.
+--- Emits a captured event or a job payload, as `ctx:emit` does.
 ---@param event_type string
 ---@param payload any
 ---@param options? moontide.EmitOptions
