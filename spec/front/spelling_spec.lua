@@ -131,7 +131,7 @@ end
 local function install(run)
   run:drain()
   if run.database.name ~= "sqlite" then return end
-  local manual = process.read_file "docs/guide/emitting-from-sql.md"
+  local manual = process.read_file "docs/reference/rules/sources.md"
   run.app.db:execute(assert(manual:match "CREATE VIEW moontide_emit.-\nEND;"))
 end
 

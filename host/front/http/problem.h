@@ -1,6 +1,6 @@
 /*
- * Problems -- the types of RFC 9457 problem documents. docs/guide/http.md lists
- * them.
+ * Problems -- the types of RFC 9457 problem documents.
+ * docs/reference/rules/http.md lists them.
  */
 #ifndef HOST_FRONT_HTTP_PROBLEM_H
 #define HOST_FRONT_HTTP_PROBLEM_H

@@ -29,7 +29,8 @@ describe("Debezium #slow", function()
     out:say "a1"
     out:run()
 
-    local properties = process.read_file "docs/guide/debezium.md":match "```properties\n(.-)```" .. [[
+    local page = process.read_file "docs/reference/connectors/debezium.md"
+    local properties = page:match "```properties\n(.-)```" .. [[
       name=spec
       converter.schemas.enable=false
       offset.storage=org.apache.kafka.connect.storage.FileOffsetBackingStore

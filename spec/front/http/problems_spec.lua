@@ -200,7 +200,7 @@ end
 it("documents every problem type", function()
   local app = application.new { handlers = { ["spec.lua"] = http.HANDLERS } }
   finally(function() app:close() end)
-  local manual = process.read_file(folder.source "docs/guide/http.md")
+  local manual = process.read_file(folder.source "docs/reference/rules/http.md")
   for _, type in ipairs(application.json.decode(app:ok "openapi").components.schemas.ProblemType.enum) do
     assert.truthy(manual:find("`" .. type:match "[^:]*$" .. "`", 1, true), type)
   end

@@ -15,10 +15,10 @@ dialect.each(function(database)
   it("the manual's trigger emits in the writer's transaction, to the partition that a host chooses", function()
     local rig = kit.start(database, SCRIPT)
     finally(function() rig:close() end)
-    local manual = process.read_file "docs/guide/emitting-from-sql.md"
+    local manual = process.read_file "docs/reference/rules/sources.md"
     local db = rig.app.db
     db:execute "CREATE TABLE users (email VARCHAR(100));"
-    db:execute(manual:match("\n## " .. SECTIONS[database.sql_dialect:match "%a+"] .. "\n.-```sql\n(.-)```"))
+    db:execute(manual:match("\n## Triggers on " .. SECTIONS[database.sql_dialect:match "%a+"] .. "\n.-```sql\n(.-)```"))
     db:execute "BEGIN; INSERT INTO users VALUES ('undone'); ROLLBACK;"
     local expected = {}
     db:execute "INSERT INTO users VALUES ('a'), ('Åse'), ('bb@example.com'), ('0');"
