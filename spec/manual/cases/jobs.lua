@@ -129,8 +129,9 @@ cases["rules/jobs: Delayed messages"] = manual.everywhere(function(case, code)
 end)
 
 cases["rules/jobs: Testing schedules"] = function(case, code)
+  local spec = 'local testing = require "moontide.testing"\nit("runs", function()\n' .. code .. "end)"
   local app = case:folder { ["handlers/nightly.lua"] = manual.script(manual.code "jobs: Schedules"),
-    ["spec/nightly_spec.lua"] = 'local testing = require "moontide.testing"\nit("runs", function()\n' .. code .. "end)" }
+    ["spec/nightly_spec.lua"] = spec }
   assert.matches("\n1%.%.1\n", manual.succeeds(app:moontide("test", "-o", "TAP", { env = { DATABASE_URL = "" } })))
 end
 
