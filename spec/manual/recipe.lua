@@ -7,7 +7,8 @@ local manual = require "spec.support.manual"
 local process = require "spec.support.process"
 
 -- The keys are the pages' names in spec/support/manual.lua.
-local PAGES = { troubleshooting = "docs/operate/troubleshooting.md", ["rules/repairs"] = "docs/reference/rules/repairs.md" }
+local PAGES = { troubleshooting = "docs/operate/troubleshooting.md",
+  ["rules/repairs"] = "docs/reference/rules/repairs.md" }
 
 local Recipe = {}
 Recipe.__index = Recipe

@@ -1,4 +1,4 @@
--- Stages each incident of docs/operate/troubleshooting.md and docs/reference/rules/repairs.md, and follows the page's recipe.
+-- Stages each incident of the troubleshooting page and the repairs page, and follows its recipe.
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local json = require("moontide").json
@@ -118,6 +118,9 @@ dialect.only("postgres", function(database)
     app:ok("sagas", "retry", "order-fulfilment", "O-17", "--fresh", "--force")
     assert.equal(450, stage:await("a new command", function() return stage:accepted("payment.Authorize")[2] end).amount)
     stage:reaches("completed", "O-17")
+    -- The service has accepted the wrong command too, so a person must undo one payment.
+    assert.matches("step 'payment' has succeeded twice", app:ok "status")
+    app:ok("sagas", "resolve", "order-fulfilment", "O-17", "--note", "voided the first payment")
     app:ok("rebuild", "order-status", "--wait")
     assert.matches("450", app:ok("read", "order-status", "O-17"))
   end)

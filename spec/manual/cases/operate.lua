@@ -23,7 +23,8 @@ end
 
 cases["operations: The HTTP server"] = sets({ ["admin.listen"] = "127.0.0.1:7780",
   ["admin.tokens.operator.token"] = "***", ["admin.tokens.operator.scopes"] = { "read", "operate" },
-  ["admin.tokens.desk.token"] = "***", ["admin.tokens.desk.scopes"] = { "commands:library.book", "read-models:loans" } },
+  ["admin.tokens.desk.token"] = "***",
+  ["admin.tokens.desk.scopes"] = { "commands:library.book", "read-models:loans" } },
   { OPERATOR_TOKEN = ("o"):rep(40), DESK_TOKEN = ("d"):rep(40) })
 
 local FIRST_ID, SECOND_ID = "0192f0c1-7b5a-7c3e-8a41-5d2f6e9b1c07", "0192f0c1-9d02-7f11-b6c8-20e4a7d3c955"
