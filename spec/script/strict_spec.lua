@@ -116,6 +116,7 @@ dialect.each(function(database)
       assert.matches('"Said": text has no limit in guests%[%].name, note$', exposed[2])
       assert.matches('aggregate "room": null is truthy in show.free.*reused command id', exposed[3])
       assert.matches(exposed[3], app:ok "check", 1, true)
+      assert.matches("docs/guide/event-types.md#strict-mode", app:ok "check", 1, true)
       assert.equal("", app:ok("check", "--quiet"))
     end)
 
