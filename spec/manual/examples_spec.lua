@@ -43,7 +43,8 @@ describe("the manual", function()
   end)
 
   it("is searched for indented and repeated examples too", function()
-    assert.same({ { name = "p: A", code = "a()\n", opens = true }, { name = "p: A (2)", code = "  b\n", opens = true } },
+    assert.same({ { name = "p: A", code = "a()\n", opens = true },
+      { name = "p: A (2)", code = "  b\n", opens = true } },
       manual.parse("p", "# A\n```sh\n# comment\n```\n```lua\na()\n```\n1. Step\n  ```sql\n  b\n  ```\n"))
   end)
 end)

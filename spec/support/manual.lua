@@ -67,7 +67,7 @@ end
 --- tutorial(name): a handler file as the tutorial first writes it.
 function manual.tutorial(name)
   local page = process.read_file(folder.source "docs/start/tutorial.md")
-  return assert(page:match("cat > handlers/" .. name .. "%.lua <<'END'\n(.-\n)END\n"), name)
+  return (assert(page:match("cat > handlers/" .. name .. "%.lua <<'END'\n(.-\n)END\n"), name))
 end
 
 --- script(code): adds the lines that most examples omit.

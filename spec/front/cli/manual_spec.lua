@@ -65,10 +65,7 @@ local function example_files(code, page)
   if not (("\n" .. code):find "\nreturn " and code:find "moontide%.") then return nil end
   local files = { ["handlers/example.lua"] = PRELUDE .. code }
   for name in code:gmatch 'tables = "([^"]+)"' do files[name] = blocks(page, "sql")() end
-  if code:find('"read-model:account-summary"', 1, true) then
-    files["handlers/source.lua"] = blocks(read "docs/guide/projections.md", "lua")()
-  end
-  for _, name in ipairs { "tickets", "customers" } do
+  for _, name in ipairs { "tickets", "customers", "loans", "catalog" } do
     if code:find(('"read-model:%s"'):format(name), 1, true) then
       files["handlers/" .. name .. ".lua"] = PRELUDE
         .. ("return moontide.projection %q { on = { A = print } }"):format(name)
