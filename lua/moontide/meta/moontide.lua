@@ -710,7 +710,7 @@ function CommandCtx:now() end
 
 ---@class moontide.SnapshotSpec
 ---@field every integer number of events between snapshots
----@field version? integer raise it when the state's shape or `apply` changes; default 1
+---@field version? integer raise it to keep the snapshots of two versions apart during a rollout; default 1
 
 ---@class moontide.TypedCommand
 ---@field args? table<string, moontide.Type> checked before the command runs; required unless `internal` is set
