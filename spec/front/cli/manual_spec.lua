@@ -77,7 +77,7 @@ local function example_files(code, page)
   if code:find "collection =" then files["moontide.conf.lua"] = blocks(page, "lua")() end
   if code:find "moontide.inbox" then -- `check` requires these settings, but does not connect
     files["moontide.conf.lua"] = [[return { brokers = { kafka = { url = "kafka://127.0.0.1:1" } },
-      secrets = { shop = "whsec_" .. ("A"):rep(32) } }]]
+      secrets = { box = "whsec_" .. ("A"):rep(32) } }]]
   end
   return files
 end
