@@ -1,4 +1,4 @@
-# Use one job per application, and list each of its hosts. See docs/operate/metrics.md.
+# Use one job per application, and list each of its hosts. See docs/reference/metrics.md.
 global:
   scrape_interval: 15s
 rule_files: [alerts.yml]

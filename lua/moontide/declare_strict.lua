@@ -1,4 +1,4 @@
---- How the setting `strict` affects declarations; see docs/guide/values.md.
+--- How the setting `strict` affects declarations; see docs/reference/rules/events.md.
 local _, native = ...
 if type(native) ~= "table" then
   native = require "moontide.core"

@@ -1,4 +1,4 @@
-"""Sagas that events also find by associated values (docs/guide/saga-associations.md)."""
+"""Sagas that events also find by associated values (docs/guide/sagas.md)."""
 
 import dataclasses
 

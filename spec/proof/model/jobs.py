@@ -1,4 +1,4 @@
-"""Deferred listeners (docs/guide/jobs.md, docs/guide/delays.md and docs/guide/jobs-from-sql.md)."""
+"""Deferred listeners (docs/guide/jobs.md, docs/guide/jobs.md and docs/guide/jobs.md)."""
 
 import dataclasses
 import re

@@ -1,4 +1,4 @@
-"""Listeners of topics (docs/guide/listeners.md)."""
+"""Listeners of topics (docs/guide/jobs.md)."""
 
 import dataclasses
 

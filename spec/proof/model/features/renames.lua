@@ -1,4 +1,4 @@
---- Renamed consumers keep their failed work, delivery ids, requests and associations (docs/operate/consumers.md).
+--- Renamed consumers keep their failed work, delivery ids, requests and associations (docs/operate/troubleshooting.md).
 local kit = require "kit"
 
 local SCRIPT = [[

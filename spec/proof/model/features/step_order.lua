@@ -1,4 +1,4 @@
---- Deployments that reorder and add steps while sagas are active (docs/guide/saga-steps.md#changing-steps).
+--- Deployments that reorder and add steps while sagas are active (docs/reference/rules/saga-steps.md#changing-steps).
 local kit = require "kit"
 
 local SCRIPT = [[

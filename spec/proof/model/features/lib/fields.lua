@@ -1,4 +1,4 @@
---- Random field types and their values, from docs/guide/values.md.
+--- Random field types and their values, from docs/reference/rules/events.md.
 local moontide = require "moontide"
 local kit = require "kit"
 
