@@ -124,6 +124,7 @@ target_link_libraries(moontide_app PUBLIC PkgConfig::UV)
 target_link_libraries(moontide_front PUBLIC PkgConfig::MHD)
 include(host/driver/net/modules.cmake)
 include(host/driver/db/jdbc/bridge/bridge.cmake)
+include(host/front/codes/embed.cmake)
 include(host/front/console/embed.cmake)
 
 # Only these files see the version, so that changing it does not recompile the rest.

@@ -11,6 +11,8 @@
 ---@field duration fun(microseconds: number): string
 ---@field age fun(time: string?): number the microseconds since a time
 ---@field base64 fun(text: string): string decodes
+---@field failure_code fun(reason: string): string? the code of the class that a reason begins with
+---@field hint fun(code: string): string a sentence that names `moontide explain`
 
 --- A label, which also names the member ("last error" is `last_error`), or a label with a member's name or a function.
 -- In a table, a label that starts with ">" is aligned to the right.
@@ -22,6 +24,7 @@
 
 ---@class moontide.print.Out: moontide.print.Native
 ---@field quiet boolean
+---@field code? string the code for the closing hint
 local Out = {}
 Out.__index = Out
 
@@ -62,6 +65,15 @@ end
 ---@param ... any
 function Out:note(format, ...)
   if not self.quiet then self.write(self.safe(format:format(...)) .. "\n", true) end
+end
+
+--- Ends the reason of a failure with its code.
+---@param reason string?
+---@return string?
+function Out:failure(reason)
+  local code = reason and self.failure_code(reason)
+  self.code = self.code or code
+  return code and ("%s [%s]"):format(reason, code) or reason
 end
 
 --- Prints a table, or the note `empty` if it is given and there are no rows.
@@ -127,6 +139,14 @@ M.STACK_TRACE = { "stack trace", function(row)
   return frames
 end }
 
+--- A column or field with the reason of a failure.
+---@param label string
+---@param member string
+---@return moontide.print.Item
+function M.failure(label, member)
+  return { label, function(row, out) return out:failure(row[member]) end }
+end
+
 --- A column with the age of a time.
 ---@param member string
 ---@return moontide.print.Item
@@ -151,7 +171,9 @@ function M.run(native, operation, quiet)
   local subject, action = operation:gsub("-", "_"):match "(.*)%.(.*)"
   local printers = require("moontide.print_" .. subject)
   native.quiet = quiet
-  printers[action](setmetatable(native, Out), native.result(printers.documents or {}))
+  local out = setmetatable(native, Out)
+  printers[action](out, native.result(printers.documents or {}))
+  if out.code then out:note("%s", out.hint(out.code)) end
 end
 
 return M

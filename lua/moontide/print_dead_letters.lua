@@ -4,7 +4,7 @@ local p = require "moontide.print"
 ---@type moontide.print.Item[]
 local COLUMNS = {
   "consumer", ">position", { "key", function(letter) return letter.unresolved and "?" or letter.key end },
-  "type", "status", ">failures", p.age "recorded_at", "reason",
+  "type", "status", ">failures", p.age "recorded_at", p.failure("reason", "reason"),
 }
 
 --- A field of the stored message, which may be unreadable.
@@ -23,7 +23,7 @@ local FIELDS = {
   "type",
   { "status", function(letter, out) return letter.status .. ", " .. out:count(letter.failures, "failure") end },
   { "next retry", "next_retry_at" },
-  { "error", function(letter) return letter.reason or "none: it is waiting for an earlier message" end },
+  { "error", function(letter, out) return out:failure(letter.reason) or "none: it is waiting for an earlier message" end },
   p.STACK_TRACE, "recorded at", { "row", "id" },
   { "message", function(letter) return letter.message and letter.message.id or "the stored copy is unreadable" end },
   of_message("stream", function(m)

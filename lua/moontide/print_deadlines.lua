@@ -20,7 +20,7 @@ local COLUMNS = {
   { "saga", "saga_type" }, { "id", "saga_id" }, { "deadline", "name" },
   { "due at", function(d) return d.due_at or EPOCH end },
   { ">due", function(d, out) return relative(out, d.due_at or EPOCH) end },
-  "status", ">attempts", { "reason", "failure_reason" },
+  "status", ">attempts", p.failure("reason", "failure_reason"),
 }
 
 ---@type moontide.print.Item[]
@@ -31,7 +31,7 @@ local FIELDS = {
   { "next retry", function(d, out)
     return d.next_retry_at and d.next_retry_at ~= d.due_at and d.next_retry_at .. ", " .. relative(out, d.next_retry_at)
   end },
-  { "error", "failure_reason" }, p.STACK_TRACE,
+  p.failure("error", "failure_reason"), p.STACK_TRACE,
   { "payload", function(d) return d.payload or "null" end }, "metadata",
   "partition", { "instance", "instance_id" }, { "row", "id" },
 }

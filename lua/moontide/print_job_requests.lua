@@ -1,10 +1,11 @@
 --- The text of `moontide job-requests`.
+local p = require "moontide.print"
 
 ---@type moontide.print.Item[]
 local COLUMNS = {
   "id", "type", "status",
   { ">age", function(request, out) return out.duration(math.max(out.age(request.requested_at), 0)) end },
-  { "error", "last_error" },
+  p.failure("error", "last_error"),
 }
 
 ---@param outcome string
@@ -24,7 +25,7 @@ return {
   end,
   show = function(out, request)
     out:records({ request },
-      { "id", "type", "status", "requested at", { "error", "last_error" }, "options", "payload" })
+      { "id", "type", "status", "requested at", p.failure("error", "last_error"), "options", "payload" })
   end,
   retry = changed "made pending",
   delete = changed "deleted",

@@ -16,11 +16,11 @@ local COLUMNS = {
     local age = out.age(job.created_at)
     return age < 0 and is_scheduled(job) and "due in " .. out.duration(-age) or out.duration(math.max(age, 0))
   end },
-  { "last error", function(job)
+  { "last error", function(job, out)
     local text = job.last_error or ""
-    if #text <= ERROR_BYTES then return text end
+    if #text <= ERROR_BYTES then return out:failure(text) end
     -- Drops the character that the limit would split.
-    return text:sub(1, ERROR_BYTES + 1):gsub("[^\128-\191][\128-\191]*$", "") .. "..."
+    return out:failure(text:sub(1, ERROR_BYTES + 1):gsub("[^\128-\191][\128-\191]*$", "") .. "...")
   end },
 }
 
@@ -32,7 +32,7 @@ local FIELDS = {
   "listener", "status",
   { "waits for", function(job) return WAITS_FOR[job.waits_for] end },
   { "priority", function(job) return job.priority ~= 0 and job.priority end },
-  "unique", "attempts", "last error", p.STACK_TRACE,
+  "unique", "attempts", p.failure("last error", "last_error"), p.STACK_TRACE,
   { "error", function(job)
     local lines = {}
     for i, e in ipairs(job.errors) do lines[i] = ("attempt %s  %s  %s"):format(e.attempt, e.at, e.error) end

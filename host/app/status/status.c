@@ -45,7 +45,7 @@ static void check_engine(const struct db *db, struct status_report *report)
 
     if (db_cluster_check_engine(db, &diag) == STATUS_OK)
         return;
-    status_word_say(report, true, "%s", diag.message);
+    status_word_say(report, true, CODE_UNSAFE_ENGINE, "%s", diag.message);
 }
 
 static enum status take_blocker(void *arg, struct db_rows *row,
@@ -63,7 +63,7 @@ static enum status take_blocker(void *arg, struct db_rows *row,
                   "poll; end that transaction",
                   (long long)db_get_int64(row, 3),
                   TEXT_ARGS(db_get_text(row, 2)));
-    status_word_keep(report, false, &sentence);
+    status_word_keep(report, false, CODE_LONG_TRANSACTION, &sentence);
     buffer_free(&sentence);
     return STATUS_OK;
 }

@@ -255,7 +255,7 @@ struct status_unresolved {
 /** A problem in machine-readable form. */
 struct status_finding {
     size_t problem;      /* index of its sentence in status_report.problems */
-    const char *kind;    /* listed in docs/operate/monitoring.md */
+    const char *kind;    /* a word of app/status/status_code.h */
     const char *subject; /* name of the consumer, publisher ...; or NULL */
     int64_t count;       /* affected messages, jobs ...; or 0 */
     const char *error;   /* or NULL */
@@ -289,13 +289,15 @@ struct status_report {
     struct status_unresolved *unresolved;
     size_t nunresolved;
     const struct feature *const *features;
-    void **parts;          /* by feature; see app/status/status_part.h */
-    bool *parts_unread;    /* by feature */
-    const char **problems; /* sentences, the worst first */
+    void **parts;               /* by feature; see app/status/status_part.h */
+    bool *parts_unread;         /* by feature */
+    const char **problems;      /* sentences, the worst first */
+    const char **problem_codes; /* one for each, such as "status/halted" */
     size_t nproblems;
     struct status_finding *findings; /* some problems have no finding */
     size_t nfindings;
     const char **notes; /* informational sentences */
+    const char **note_codes;
     size_t nnotes;
 };
 

@@ -110,7 +110,7 @@ static void add_note(struct status_report *report,
                       c->lock_holder);
     if (activity_key_percent(a) >= HOT_PERCENT)
         describe_key(a, &sentence);
-    status_word_keep(report, false, &sentence);
+    status_word_keep(report, false, CODE_SLOW, &sentence);
     buffer_free(&sentence);
 }
 

@@ -259,21 +259,19 @@ void status_deadlines_problems(struct status_report *report)
 
         if (d->dead > 0) {
             dead_problem(d, &sentence);
-            status_word_keep(report, true, &sentence);
-            status_word_classify(report, "deadlines_dead", d->type, d->dead,
-                                 d->last_dead.reason);
+            status_word_keep(report, true, CODE_DEADLINES_DEAD, &sentence);
+            status_word_classify(report, d->type, d->dead, d->last_dead.reason);
         }
         if (d->failed > 0) {
             failed_problem(report, d, &sentence);
-            status_word_keep(report, true, &sentence);
-            status_word_classify(report, "deadlines_failed", d->type, d->failed,
+            status_word_keep(report, true, CODE_DEADLINES_FAILED, &sentence);
+            status_word_classify(report, d->type, d->failed,
                                  d->last_failed.reason);
         }
         if (d->overdue > 0) {
             overdue_problem(report, d, &sentence);
-            status_word_keep(report, true, &sentence);
-            status_word_classify(report, "deadlines_overdue", d->type,
-                                 d->overdue, NULL);
+            status_word_keep(report, true, CODE_DEADLINES_OVERDUE, &sentence);
+            status_word_classify(report, d->type, d->overdue, NULL);
         }
     }
     buffer_free(&sentence);

@@ -49,11 +49,11 @@ static enum status take_disk(void *arg, struct db_rows *row, struct diag *diag)
     left = db_is_null(row, 1) ? free_bytes(path) : db_get_int64(row, 1);
     if (left >= FULL_BYTES)
         return STATUS_OK;
-    status_word_say(report, true,
+    status_word_say(report, true, CODE_DISK_FULL,
                     "the disk of the database is full: %lld KiB are left for "
                     "%s; free some space, and the hosts continue",
                     (long long)(left >> 10), path);
-    status_word_classify(report, "disk_full", NULL, 0, NULL);
+    status_word_classify(report, NULL, 0, NULL);
     return STATUS_OK;
 }
 
@@ -74,10 +74,10 @@ void status_disk_check(const struct status_reading *reading)
                                   &why);
     if (status != STATUS_UNAVAILABLE)
         return;
-    status_word_say(report, true,
+    status_word_say(report, true, CODE_DISK_FULL,
                     "the disk of the database is full or failing: %s; free "
                     "some space, and the hosts continue",
                     why.message);
-    status_word_classify(report, "disk_full", NULL, 0,
+    status_word_classify(report, NULL, 0,
                          arena_string(&report->arena, text_of(why.message)));
 }

@@ -31,7 +31,7 @@ static void note(struct application *app, struct status_report *report,
         db_rows_each(app->db, DB_BIND(size), take_rows, &rows, &ignored) ==
             STATUS_OK &&
         rows >= LARGE_ROWS)
-        status_word_say(report, false,
+        status_word_say(report, false, CODE_TABLE_GROWTH,
                         "table %s has about %lld rows, and keeps finished ones "
                         "for ever; set %s to limit that",
                         names_table(names, table, &like), (long long)rows,

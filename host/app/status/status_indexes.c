@@ -11,7 +11,7 @@ static enum status read_owed(void *self, const struct status_reading *reading,
 
     (void)self;
     for (size_t i = 0; i < list.count; i++)
-        status_word_say(reading->report, false,
+        status_word_say(reading->report, false, CODE_INDEXES_PENDING,
                         "table %s has no index yet on %s; a host creates the "
                         "indexes after position %lld, and `moontide schema "
                         "upgrade` creates them now",

@@ -373,6 +373,8 @@ static void report_members(struct result *r, const void *value)
     result_words(r, "problems", s->problems, s->nproblems);
     findings_member(r, s);
     result_words(r, "notes", s->notes, s->nnotes);
+    result_words(r, "problem_codes", s->problem_codes, s->nproblems);
+    result_words(r, "note_codes", s->note_codes, s->nnotes);
 }
 
 const struct result_type status_json_type = RESULT(

@@ -30,10 +30,10 @@ enum status status_keys_add(struct status_reading *reading, struct diag *diag)
             status = table_swap_exists(app->db, name, &exists, diag);
         if (!exists)
             continue;
-        status_word_say(report, (needed & TABLE_BIT(like)) != 0, "%s",
-                        missing.message);
+        status_word_say(report, (needed & TABLE_BIT(like)) != 0,
+                        CODE_MISSING_KEY, "%s", missing.message);
         if ((needed & TABLE_BIT(like)) != 0)
-            status_word_classify(report, "missing_key", NULL, 0, NULL);
+            status_word_classify(report, NULL, 0, NULL);
     }
     db_rollback(app->db);
     keys_free(&keys);

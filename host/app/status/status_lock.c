@@ -179,34 +179,46 @@ static void add_problem(struct status_report *report, const char *table,
                         const char *holder)
 {
     if (holder != NULL)
-        status_word_say(report, true,
+        status_word_say(report, true, CODE_TABLE_LOCKED,
                         "table %s is locked by %s; wait for that session, or "
                         "end it",
                         table, holder);
     else if (table != NULL)
-        status_word_say(report, true,
+        status_word_say(report, true, CODE_TABLE_LOCKED,
                         "table %s is locked by a session that the server does "
                         "not show; wait for it, or find it in the server's "
                         "list of processes and end it",
                         table);
     else
-        status_word_say(report, true,
+        status_word_say(report, true, CODE_TABLE_LOCKED,
                         "a table was locked for too long, and the server does "
                         "not show which one; try again");
-    status_word_classify(report, "table_locked", table, 0, NULL);
+    status_word_classify(report, table, 0, NULL);
+}
+
+static const char **rotated(const char *const *texts, size_t all, size_t moved,
+                            struct arena *arena)
+{
+    const char **result = arena_alloc(arena, all * sizeof(*result));
+
+    for (size_t i = 0; i < all; i++)
+        result[(i + moved) % all] = texts[i];
+    return result;
 }
 
 /* Moves the problems from `first` on to the front. */
 static void put_first(struct status_report *report, size_t first)
 {
     const size_t all = report->nproblems, moved = all - first;
-    const char **problems = arena_alloc(&report->arena,
-                                        all * sizeof(*problems));
+    const char **problems = rotated(report->problems, all, moved,
+                                    &report->arena);
+    const char **codes = rotated(report->problem_codes, all, moved,
+                                 &report->arena);
 
-    for (size_t i = 0; i < all; i++)
-        problems[(i + moved) % all] = report->problems[i];
     memcpy((void *)report->problems, (const void *)problems,
            all * sizeof(*problems));
+    memcpy((void *)report->problem_codes, (const void *)codes,
+           all * sizeof(*codes));
     for (size_t i = 0; i < report->nfindings; i++)
         report->findings[i].problem = (report->findings[i].problem + moved) %
                                       all;
@@ -226,7 +238,7 @@ void status_lock_end(const struct status_reading *reading)
     if (tables->count == 0)
         add_problem(report, NULL, NULL);
     put_first(report, first);
-    status_word_say(report, false,
+    status_word_say(report, false, CODE_TABLE_LOCKED,
                     "this report omits the figures and problems that need a "
                     "locked table");
 }

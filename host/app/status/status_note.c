@@ -41,19 +41,34 @@ static void incomplete_note(const struct status_consumer *consumer,
                   consumer->type, consumer->name, consumer->incomplete_through);
 }
 
+static enum status_code declaration_code(const struct status_consumer *consumer)
+{
+    if (consumer->forecast == FORECAST_UNKNOWN)
+        return CODE_NEEDS_PLAN;
+    return consumer->forecast == FORECAST_REBUILD ? CODE_REBUILD_PENDING
+                                                  : CODE_OLDER_CODE;
+}
+
+static void keep(struct status_report *report, enum status_code code,
+                 struct buffer *sentence)
+{
+    if (sentence->len > 0)
+        status_word_keep(report, false, code, sentence);
+}
+
 void status_note_find(struct status_report *report)
 {
     struct buffer sentence = BUFFER_EMPTY;
-    static void (*const notes[])(const struct status_consumer *,
-                                 struct buffer *) = {
-        replay_note, status_declaration_note, incomplete_note};
 
     for (size_t i = 0; i < report->nconsumers; i++) {
-        for (size_t n = 0; n < sizeof(notes) / sizeof(notes[0]); n++) {
-            notes[n](&report->consumers[i], &sentence);
-            if (sentence.len > 0)
-                status_word_keep(report, false, &sentence);
-        }
+        const struct status_consumer *consumer = &report->consumers[i];
+
+        replay_note(consumer, &sentence);
+        keep(report, CODE_REPLAYING, &sentence);
+        status_declaration_note(consumer, &sentence);
+        keep(report, declaration_code(consumer), &sentence);
+        incomplete_note(consumer, &sentence);
+        keep(report, CODE_INCOMPLETE, &sentence);
     }
     buffer_free(&sentence);
 }

@@ -14,7 +14,7 @@ static void take_topic(void *arg, const struct read_model_topic_row *row)
         return;
     clock_format(row->off_at, since);
     status_word_say(
-        report, false,
+        report, false, CODE_TOPIC_OFF,
         "topic " TOPIC_READ_MODEL
         "%.*s was switched off at %.19s and still has messages: `moontide "
         "topics off " TOPIC_READ_MODEL

@@ -82,9 +82,9 @@ static enum status take_abandoned(void *arg, struct db_rows *row,
     if (consumer == NULL)
         return STATUS_OK;
     consumer->abandoned = true;
-    status_word_say(report, true, "%s '%s' has stopped: %s", consumer->type,
-                    consumer->name, reason);
-    status_word_classify(report, "stalled", consumer->name, 0, reason);
+    status_word_say(report, true, CODE_STALLED, "%s '%s' has stopped: %s",
+                    consumer->type, consumer->name, reason);
+    status_word_classify(report, consumer->name, 0, reason);
     return STATUS_OK;
 }
 

@@ -76,7 +76,8 @@ enum status status_plan_failing(struct status_reading *reading,
                        plan_aggregates_lost(&plan, diag), diag);
     for (size_t i = 0; i < plan.count; i++)
         if (plan.findings[i].change == CHANGE_FAILING)
-            status_word_say(report, true, "%s", plan.findings[i].message);
+            status_word_say(report, true, CODE_PLAN_FAILING, "%s",
+                            plan.findings[i].message);
     plan_free(&plan);
     return status;
 }
@@ -124,7 +125,7 @@ static void refer_to_plan(const struct plan *plan, struct status_report *report)
 
         if (d->kind == DECLARATION_SAGA && was != NULL &&
             strcmp(was, same != NULL ? same : d->version) != 0)
-            status_word_say(report, false,
+            status_word_say(report, false, CODE_NEEDS_PLAN,
                             "saga '%s' has changed; `moontide plan` shows "
                             "whether it can continue",
                             d->name);
@@ -142,12 +143,13 @@ static void add_findings(struct application *app, struct status_report *report)
     struct diag diag;
 
     if (plan_make(&plan, &diag) != STATUS_OK)
-        status_word_say(report, false,
+        status_word_say(report, false, CODE_PLAN_NOT_CHECKED,
                         "the next deployment was not checked: %s",
                         diag.message);
     for (size_t i = 0; i < plan.count; i++) {
         const struct finding *f = &plan.findings[i];
         const enum verdict start = plan_verdict(f->change, PLAN_START);
+        const enum status_code code = (enum status_code)f->change;
 
         if (start == VERDICT_ALLOW || start == VERDICT_REBUILD ||
             is_reported(f, report))
@@ -156,11 +158,11 @@ static void add_findings(struct application *app, struct status_report *report)
         if (f->change == CHANGE_LIKELY_RENAME &&
             inbox_declaration_find(script_inboxes(app->script), f->name) !=
                 NULL)
-            status_word_say(report, true, "%s", f->message);
+            status_word_say(report, true, code, "%s", f->message);
         else if (f->is_in_effect)
-            status_word_say(report, false, "%s", f->message);
+            status_word_say(report, false, code, "%s", f->message);
         else
-            status_word_say(report, false, "the next start %s: %s",
+            status_word_say(report, false, code, "the next start %s: %s",
                             start == VERDICT_REFUSE ? "will be refused"
                                                     : "will report",
                             f->message);

@@ -162,6 +162,15 @@ enum grade {
     GRADES
 };
 
+static const enum status_code CODES[GRADES] = {
+    [GRADE_TABLE] = CODE_TABLE,           [GRADE_HALTED] = CODE_HALTED,
+    [GRADE_BLOCKED] = CODE_BLOCKED,       [GRADE_DEAD] = CODE_DEAD_LETTERS,
+    [GRADE_WILL_HALT] = CODE_CHANGED,     [GRADE_REBUILDING] = CODE_REBUILDING,
+    [GRADE_WAITING] = CODE_RETRYING,      [GRADE_PAUSED] = CODE_PAUSED,
+    [GRADE_STALLED] = CODE_STALLED,       [GRADE_RISING] = CODE_LAGGING,
+    [GRADE_UNDECLARED] = CODE_UNDECLARED,
+};
+
 static bool has_grade(const struct status_request *request,
                       const struct status_report *report,
                       const struct status_consumer *consumer, enum grade grade)
@@ -265,33 +274,22 @@ static void classify(struct status_report *report,
     const struct status_failure *last = &consumer->failure;
     const char *reason = last->position > 0 ? last->reason : NULL;
     const struct status_finding by_grade[GRADES] = {
-        [GRADE_TABLE] = {.kind = "table"},
-        [GRADE_HALTED] = {.kind = "halted",
-                          .error = status_failure_is_halted_with(
+        [GRADE_HALTED] = {.error = status_failure_is_halted_with(
                                        consumer, HALT_APPLY_ERROR)
                                        ? reason
                                        : NULL},
-        [GRADE_BLOCKED] = {.kind = "blocked",
-                           .count = consumer->blocking,
+        [GRADE_BLOCKED] = {.count = consumer->blocking,
                            .error = consumer->blocked_reason},
-        [GRADE_DEAD] = {.kind = "dead_letters",
-                        .count = status_failure_count_dead(consumer),
+        [GRADE_DEAD] = {.count = status_failure_count_dead(consumer),
                         .error = reason},
-        [GRADE_WILL_HALT] = {.kind = "changed"},
-        [GRADE_REBUILDING] = {.kind = "rebuilding"},
-        [GRADE_WAITING] = {.kind = "retrying", .error = reason},
-        [GRADE_PAUSED] = {.kind = "paused"},
-        [GRADE_STALLED] = {.kind = "stalled",
-                           .count = consumer->lag,
+        [GRADE_WAITING] = {.error = reason},
+        [GRADE_STALLED] = {.count = consumer->lag,
                            .error = stall_detail(report, consumer)},
-        [GRADE_RISING] = {.kind = "lagging", .count = consumer->lag},
-        [GRADE_UNDECLARED] = {.kind = "undeclared"},
+        [GRADE_RISING] = {.count = consumer->lag},
     };
     const struct status_finding *found = &by_grade[grade];
 
-    if (found->kind != NULL)
-        status_word_classify(report, found->kind, consumer->name, found->count,
-                             found->error);
+    status_word_classify(report, consumer->name, found->count, found->error);
 }
 
 void status_problem_find(const struct status_request *request,
@@ -300,9 +298,10 @@ void status_problem_find(const struct status_request *request,
     struct buffer sentence = BUFFER_EMPTY;
 
     if (request->script_error != NULL) {
-        status_word_say(report, true, "the scripts cannot be loaded: %s",
+        status_word_say(report, true, CODE_SCRIPTS_INVALID,
+                        "the scripts cannot be loaded: %s",
                         request->script_error);
-        status_word_classify(report, "scripts_invalid", NULL, 0, NULL);
+        status_word_classify(report, NULL, 0, NULL);
     }
     status_scripts_problems(report);
     status_table_source_problems(report);
@@ -311,22 +310,23 @@ void status_problem_find(const struct status_request *request,
 
         if (topic->end >= topic->mark)
             continue;
-        status_word_say(report, true,
+        status_word_say(report, true, CODE_TOPIC_RESTORED,
                         "topic '%s' ends at %" PRId64 ", below its high-water "
                         "mark %" PRId64 ": the database was restored from an "
                         "older copy; restore a newer one",
                         topic->name, topic->end, topic->mark);
-        status_word_classify(report, "topic_restored", topic->name, 0, NULL);
+        status_word_classify(report, topic->name, 0, NULL);
     }
     for (size_t i = 0; i < report->ntopics; i++) {
         if (!report->topics[i].held_long)
             continue;
-        status_word_say(report, true, "%s", report->topics[i].blocked);
-        status_word_classify(report, "topic_held", report->topics[i].name, 0,
-                             NULL);
+        status_word_say(report, true, CODE_TOPIC_HELD, "%s",
+                        report->topics[i].blocked);
+        status_word_classify(report, report->topics[i].name, 0, NULL);
     }
     if (report->wal_growth != NULL)
-        status_word_say(report, true, "%s", report->wal_growth);
+        status_word_say(report, true, CODE_WAL_GROWTH, "%s",
+                        report->wal_growth);
     for (int grade = 0; grade < GRADES; grade++) {
         for (size_t i = 0; i < report->nconsumers; i++) {
             const struct status_consumer *consumer = &report->consumers[i];
@@ -335,7 +335,7 @@ void status_problem_find(const struct status_request *request,
                 continue;
             consumer_problem(request, report, consumer, (enum grade)grade,
                              &sentence);
-            status_word_keep(report, true, &sentence);
+            status_word_keep(report, true, CODES[grade], &sentence);
             classify(report, consumer, (enum grade)grade);
         }
     }

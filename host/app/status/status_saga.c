@@ -55,7 +55,7 @@ static enum status find_skipping(struct application *app,
     arena_free(&arena);
     if (status != STATUS_REFUSED)
         return status;
-    status_word_say(report, true, "%s", diag->message);
+    status_word_say(report, true, CODE_STEP_MISSING, "%s", diag->message);
     return STATUS_OK;
 }
 
@@ -77,12 +77,12 @@ static enum status find_undeclared(struct application *app,
         status = saga_declared_inspect(&steps, diag);
         if (steps.missing.len > 0)
             status_word_say(
-                report, true,
+                report, true, CODE_STEP_MISSING,
                 "saga '%s' is stalled on a host that has loaded %s:%d: %s",
                 d->name, d->file, d->line, steps.missing.data);
         else if (steps.suspended.len > 0)
-            status_word_say(report, true, "saga '%s': %s", d->name,
-                            steps.suspended.data);
+            status_word_say(report, true, CODE_STEP_MISSING, "saga '%s': %s",
+                            d->name, steps.suspended.data);
         saga_declared_free(&steps);
         if (status == STATUS_OK && d->nsteps > 1)
             status = find_skipping(app, d, report, diag);
@@ -105,7 +105,7 @@ static enum status note_ignored(const struct status_request *request,
         status = saga_restart_ignored(&report->state, d->name, &ignored, diag);
         if (ignored.count > 0)
             status_word_say(
-                report, false,
+                report, false, CODE_RESTART_UNSET,
                 "saga '%s' has ignored %" PRId64
                 " start event%s of completed sagas, last at position %" PRId64
                 "; " SAGA_RESTART_REMEDY,
@@ -302,8 +302,8 @@ static void report_unresolved(struct status_report *report,
     buffer_append_string(&sentence,
                          "; `moontide sagas list --state unresolved` lists "
                          "them, and `resolve --note` records what was done");
-    status_word_keep(report, true, &sentence);
-    status_word_classify(report, "sagas_unresolved", u->type, u->count, NULL);
+    status_word_keep(report, true, CODE_SAGAS_UNRESOLVED, &sentence);
+    status_word_classify(report, u->type, u->count, NULL);
     buffer_free(&sentence);
 }
 
@@ -316,10 +316,10 @@ void status_saga_problems(struct status_report *report)
         struct buffer sentence = BUFFER_EMPTY;
 
         describe(saga, &sentence);
-        status_word_keep(report, true, &sentence);
-        status_word_classify(report,
-                             is_stuck(saga) ? "sagas_stuck" : "sagas_overdue",
-                             saga->type, saga->count, NULL);
+        status_word_keep(report, true,
+                         is_stuck(saga) ? CODE_SAGAS_STUCK : CODE_SAGAS_OVERDUE,
+                         &sentence);
+        status_word_classify(report, saga->type, saga->count, NULL);
         buffer_free(&sentence);
     }
 }

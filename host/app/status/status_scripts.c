@@ -78,12 +78,11 @@ void status_scripts_problems(struct status_report *report)
 
         if (host->error == NULL)
             continue;
-        status_word_say(report, true,
+        status_word_say(report, true, CODE_RELOAD_REFUSED,
                         "the host on %s refused the saved scripts and is still "
                         "running version %.*s: %s",
                         host->host, SCRIPT_VERSION_SHOWN, host->version,
                         host->error);
-        status_word_classify(report, "reload_refused", host->host, 0,
-                             host->error);
+        status_word_classify(report, host->host, 0, host->error);
     }
 }

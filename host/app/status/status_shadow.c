@@ -47,6 +47,7 @@ static void describe(const struct shadow *s, const struct declaration *d,
 {
     struct buffer text = BUFFER_EMPTY;
     struct status_shadow *own = arena_alloc(&report->arena, sizeof(*own));
+    bool blocked;
 
     *own = (struct status_shadow){
         .phase = shadow_phase_word(s->phase),
@@ -60,10 +61,11 @@ static void describe(const struct shadow *s, const struct declaration *d,
     };
     consumer->side_by_side = own;
     write_note(s, &text);
-    status_word_keep(report, false, &text);
+    status_word_keep(report, false, CODE_SIDE_BY_SIDE, &text);
     if (d != NULL && side_by_side_defers(s, d))
         consumer->awaits_switch = true;
-    if (!shadow_step_obstacle(s, &text) && d != NULL &&
+    blocked = shadow_step_obstacle(s, &text);
+    if (!blocked && d != NULL &&
         consumer->change.verdict == FINGERPRINT_CHANGED &&
         side_by_side_is_previous(s, d))
         buffer_printf(&text,
@@ -73,7 +75,9 @@ static void describe(const struct shadow *s, const struct declaration *d,
                       "kept table, or --side-by-side to replay the history",
                       s->projection, s->projection);
     if (text.len > 0)
-        status_word_keep(report, true, &text);
+        status_word_keep(
+            report, true,
+            blocked ? CODE_SIDE_BY_SIDE_BLOCKED : CODE_PLAN_KEPT_TABLE, &text);
     buffer_free(&text);
 }
 

@@ -118,7 +118,7 @@ static enum status take_holder(void *arg, struct db_rows *row,
     (void)diag;
     check->consumer->table_in_use = true;
     status_word_say(
-        check->report, false,
+        check->report, false, CODE_TABLE_IN_USE,
         "projection '%s' must change its table '%s', and cannot "
         "while session %lld (%.*s) keeps its transaction open; wait "
         "for it, or end it",

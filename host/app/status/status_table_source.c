@@ -178,12 +178,13 @@ void status_table_source_problems(struct status_report *report)
         const struct status_topic *topic = &report->topics[i];
 
         if (topic->error != NULL) {
-            status_word_say(report, true, "%s", topic->error);
-            status_word_classify(report, "source_unreadable", topic->name, 0,
-                                 topic->error);
+            status_word_say(report, true, CODE_SOURCE_UNREADABLE, "%s",
+                            topic->error);
+            status_word_classify(report, topic->name, 0, topic->error);
         }
         for (size_t k = 0; k < topic->nwarnings; k++)
-            status_word_say(report, false, "%s", topic->warnings[k]);
+            status_word_say(report, false, CODE_PLAN_SOURCE_WARNING, "%s",
+                            topic->warnings[k]);
     }
 }
 

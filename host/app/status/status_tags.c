@@ -30,7 +30,7 @@ static void add_note(struct status_report *report, const struct event_tag *tag,
                       "tag '" TEXT_FORMAT
                       "' is compared as text instead of as a %s until %s",
                       TEXT_ARGS(tag->tag), canonical_word(tag->kind), reason);
-    status_word_keep(report, false, &sentence);
+    status_word_keep(report, false, CODE_TAG_PENDING, &sentence);
     buffer_free(&sentence);
 }
 

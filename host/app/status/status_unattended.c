@@ -32,16 +32,17 @@ bool status_unattended_confirm(const struct status_reading *reading,
         status = poll(arg, now - STATUS_UNATTENDED_US, &unattended, &diag);
     }
     if (status != STATUS_OK)
-        status_word_say(report, true, "the due work cannot be read: %s",
-                        diag.message);
+        status_word_say(report, true, CODE_UNREADABLE,
+                        "the due work cannot be read: %s", diag.message);
     return false;
 }
 
-void status_unattended_say(struct status_report *report, const char *owner,
-                           const char *name, const char *work)
+void status_unattended_say(struct status_report *report, enum status_code code,
+                           const char *owner, const char *name,
+                           const char *work)
 {
     status_word_say(
-        report, true,
+        report, true, code,
         "%s '%s' has due %s, but none was attempted in the last %d s; %s",
         owner, name, work, (int)(STATUS_UNATTENDED_US / CLOCK_SECOND),
         report->locks.met ? "a locked table may stop the hosts"

@@ -5,6 +5,7 @@
 #ifndef HOST_APP_STATUS_STATUS_UNATTENDED_H
 #define HOST_APP_STATUS_STATUS_UNATTENDED_H
 
+#include "app/status/status_code.h"
 #include "app/status/status_part.h"
 
 #define STATUS_UNATTENDED_US (30 * CLOCK_SECOND)
@@ -23,7 +24,8 @@ bool status_unattended_confirm(const struct status_reading *reading,
 
 /** Adds the problem. `owner` is a word such as "listener", and `work` a plural.
  */
-void status_unattended_say(struct status_report *report, const char *owner,
-                           const char *name, const char *work);
+void status_unattended_say(struct status_report *report, enum status_code code,
+                           const char *owner, const char *name,
+                           const char *work);
 
 #endif

@@ -28,18 +28,23 @@ bool status_word_is_in(const struct status_consumer *consumer,
 }
 
 void status_word_keep(struct status_report *report, bool problem,
-                      struct buffer *sentence)
+                      enum status_code code, struct buffer *sentence)
 {
     const char ***list = problem ? &report->problems : &report->notes;
+    const char ***codes = problem ? &report->problem_codes
+                                  : &report->note_codes;
     size_t *count = problem ? &report->nproblems : &report->nnotes;
 
+    *codes = arena_grow(&report->arena, (void *)*codes, *count,
+                        sizeof(**codes));
+    (*codes)[*count] = status_code_name(code);
     *list = arena_grow(&report->arena, (void *)*list, *count, sizeof(**list));
     (*list)[(*count)++] = arena_string(&report->arena, buffer_text(sentence));
     buffer_clear(sentence);
 }
 
 void status_word_say(struct status_report *report, bool problem,
-                     const char *format, ...)
+                     enum status_code code, const char *format, ...)
 {
     struct buffer sentence = BUFFER_EMPTY;
     va_list args;
@@ -47,13 +52,17 @@ void status_word_say(struct status_report *report, bool problem,
     va_start(args, format);
     buffer_vprintf(&sentence, format, args);
     va_end(args);
-    status_word_keep(report, problem, &sentence);
+    status_word_keep(report, problem, code, &sentence);
     buffer_free(&sentence);
 }
 
-void status_word_classify(struct status_report *report, const char *kind,
-                          const char *subject, int64_t count, const char *error)
+void status_word_classify(struct status_report *report, const char *subject,
+                          int64_t count, const char *error)
 {
+    const char *kind = strchr(report->problem_codes[report->nproblems - 1],
+                              '/') +
+                       1;
+
     report->findings = arena_grow(&report->arena, report->findings,
                                   report->nfindings, sizeof(*report->findings));
     report->findings[report->nfindings++] = (struct status_finding){

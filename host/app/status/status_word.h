@@ -5,6 +5,7 @@
 #define HOST_APP_STATUS_STATUS_WORD_H
 
 #include "app/status/status.h"
+#include "app/status/status_code.h"
 #include "base/buffer.h"
 #include "engine/rows/registry.h"
 
@@ -19,14 +20,15 @@ bool status_word_is_in(const struct status_consumer *consumer,
 
 /** These add a problem, or else a note. The first one clears the buffer. */
 void status_word_keep(struct status_report *report, bool problem,
-                      struct buffer *sentence);
+                      enum status_code code, struct buffer *sentence);
 void status_word_say(struct status_report *report, bool problem,
-                     const char *format, ...) PRINTF_LIKE(3, 4);
+                     enum status_code code, const char *format, ...)
+    PRINTF_LIKE(4, 5);
 
-/** Classifies the problem that was added last. The texts must live as long as
- * the report. A problem without this call has the kind "other". */
-void status_word_classify(struct status_report *report, const char *kind,
-                          const char *subject, int64_t count,
-                          const char *error);
+/** Gives the problem that was added last its code's word as its kind in JSON.
+ * The texts must live as long as the report. A problem without this call has
+ * the kind "other". */
+void status_word_classify(struct status_report *report, const char *subject,
+                          int64_t count, const char *error);
 
 #endif

@@ -37,7 +37,7 @@ static void add_archive(struct status_closed *own, struct db_rows *row)
     if (strcmp(archive.state, "archived") == 0)
         return;
     status_word_say(
-        own->report, false,
+        own->report, false, CODE_ARCHIVE_UNFINISHED,
         "the archive %s is unfinished (%s); if its command has ended, "
         "run it again",
         archive.file, archive.state);
@@ -72,7 +72,7 @@ static enum status take_kept(void *arg, struct db_rows *row, struct diag *diag)
 
     (void)diag;
     status_word_say(
-        own->report, false,
+        own->report, false, CODE_ARCHIVED_ROWS,
         "the last rebuild of projection '" TEXT_FORMAT
         "' did not recompute the rows of archived streams: " TEXT_FORMAT,
         TEXT_ARGS(db_get_text(row, 0)), TEXT_ARGS(db_get_text(row, 1)));

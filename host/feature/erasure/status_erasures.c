@@ -18,7 +18,7 @@ static enum status note_open(void *self, const struct status_reading *reading,
     status = db_query_int64(app->db, SQL(ERASURE_OPEN_COUNT), &count, &found,
                             diag);
     if (status == STATUS_OK && count > 0)
-        status_word_say(reading->report, false,
+        status_word_say(reading->report, false, CODE_ERASURE_OPEN,
                         "%lld %s open, so personal data may remain; run "
                         "`moontide forget --resume`",
                         (long long)count,

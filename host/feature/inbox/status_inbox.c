@@ -23,12 +23,12 @@ static enum status on_count(void *arg, struct db_rows *row, struct diag *diag)
     if (inbox_declaration_stored(counting->declared, name) != NULL)
         return STATUS_OK;
     status_word_say(
-        report, true,
+        report, true, CODE_INBOX_DEAD_LETTERS,
         "inbox '%s' is not declared but has %" PRId64
         " dead letter%s; see moontide inbox, then declare the inbox "
         "and retry, or delete",
         name, letters, letters == 1 ? "" : "s");
-    status_word_classify(report, "inbox_dead_letters", name, letters, NULL);
+    status_word_classify(report, name, letters, NULL);
     return STATUS_OK;
 }
 
@@ -106,27 +106,25 @@ static enum status add_problems(void *self,
         int64_t letters = state->dead_letters - state->gaps;
 
         if (state->error != NULL) {
-            status_word_say(report, true, "inbox '%s' cannot receive: %s",
-                            state->name, state->error);
-            status_word_classify(report, "inbox_unavailable", state->name, 0,
-                                 state->error);
+            status_word_say(report, true, CODE_INBOX_UNAVAILABLE,
+                            "inbox '%s' cannot receive: %s", state->name,
+                            state->error);
+            status_word_classify(report, state->name, 0, state->error);
         }
         if (state->gaps > 0) {
             status_word_say(
-                report, true,
+                report, true, CODE_INBOX_GAPS,
                 "inbox '%s' has %" PRId64 " gap%s: %s; see moontide inbox",
                 state->name, state->gaps,
                 state->gaps == 1 ? "" : "s, for example", state->gap);
-            status_word_classify(report, "inbox_gaps", state->name, state->gaps,
-                                 state->gap);
+            status_word_classify(report, state->name, state->gaps, state->gap);
         }
         if (letters > 0) {
-            status_word_say(report, true,
+            status_word_say(report, true, CODE_INBOX_DEAD_LETTERS,
                             "inbox '%s' has %" PRId64
                             " dead letter%s; see moontide inbox",
                             state->name, letters, letters == 1 ? "" : "s");
-            status_word_classify(report, "inbox_dead_letters", state->name,
-                                 letters, NULL);
+            status_word_classify(report, state->name, letters, NULL);
         }
     }
     return STATUS_OK;

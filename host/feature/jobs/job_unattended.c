@@ -118,14 +118,15 @@ void job_unattended_check(const struct status_reading *reading,
         return;
     if (!status_unattended_confirm(reading, poll_jobs, &check)) {
         if (check.urgent != NULL)
-            status_word_say(reading->report, false,
+            status_word_say(reading->report, false, CODE_JOBS_PRIORITY,
                             "listener '%s' has due jobs that wait because of "
                             "its priority, while the workers serve listener "
                             "'%s'",
                             count->listener, check.urgent);
         return;
     }
-    status_unattended_say(reading->report, "listener", count->listener, "jobs");
-    status_word_classify(reading->report, "jobs_overdue", count->listener,
-                         count->pending, NULL);
+    status_unattended_say(reading->report, CODE_JOBS_OVERDUE, "listener",
+                          count->listener, "jobs");
+    status_word_classify(reading->report, count->listener, count->pending,
+                         NULL);
 }

@@ -88,10 +88,10 @@ static void add_schedule_problem(struct status_report *report,
                                  int64_t now, struct buffer *sentence)
 {
     const struct schedule_row *row = &schedule->row;
-    const char *kind;
+    enum status_code code;
 
     if (strcmp(schedule->state, "paused") == 0) {
-        kind = "schedule_paused";
+        code = CODE_SCHEDULE_PAUSED;
         buffer_printf(sentence,
                       "schedule '%s' is paused; continue it with `moontide "
                       "schedules resume`",
@@ -99,11 +99,11 @@ static void add_schedule_problem(struct status_report *report,
         if (row->error != NULL)
             buffer_printf(sentence, "; last error: %s", row->error);
     } else if (strcmp(schedule->state, "failing") == 0) {
-        kind = "schedule_failing";
+        code = CODE_SCHEDULE_FAILING;
         buffer_printf(sentence, "schedule '%s' cannot emit %s: %s", row->name,
                       row->type, row->error);
     } else if (strcmp(schedule->state, "overdue") == 0) {
-        kind = "schedule_overdue";
+        code = CODE_SCHEDULE_OVERDUE;
         buffer_printf(sentence, "schedule '%s' is overdue by ", row->name);
         status_word_age(sentence, now - row->next_at);
         buffer_append_string(
@@ -112,8 +112,8 @@ static void add_schedule_problem(struct status_report *report,
     } else {
         return;
     }
-    status_word_keep(report, true, sentence);
-    status_word_classify(report, kind, row->name, 0, row->error);
+    status_word_keep(report, true, code, sentence);
+    status_word_classify(report, row->name, 0, row->error);
 }
 
 static void add_request_problems(struct status_report *report,
@@ -127,8 +127,8 @@ static void add_request_problems(struct status_report *report,
         status_word_count(sentence, dead, "job request");
         buffer_append_string(sentence, " could not be emitted; see `moontide "
                                        "job-requests`, then retry or delete");
-        status_word_keep(report, true, sentence);
-        status_word_classify(report, "job_requests_dead", NULL, dead, NULL);
+        status_word_keep(report, true, CODE_JOB_REQUESTS_DEAD, sentence);
+        status_word_classify(report, NULL, dead, NULL);
     }
     if (counts->oldest_at != 0 && now - counts->oldest_at > OVERDUE_US) {
         buffer_append_string(sentence, "a job request has been pending for ");
@@ -136,9 +136,9 @@ static void add_request_problems(struct status_report *report,
         buffer_append_string(sentence,
                              "; run a host that declares typed events and has "
                              "all privileges on the table of job requests");
-        status_word_keep(report, true, sentence);
-        status_word_classify(report, "job_requests_overdue", NULL,
-                             counts->count[REQUEST_PENDING], NULL);
+        status_word_keep(report, true, CODE_JOB_REQUESTS_OVERDUE, sentence);
+        status_word_classify(report, NULL, counts->count[REQUEST_PENDING],
+                             NULL);
     }
 }
 
@@ -163,7 +163,7 @@ void status_intake_add(const struct status_reading *reading,
         script_schedules(script)->count > 0) {
         buffer_printf(&sentence, "the schedules cannot be read: %s",
                       diag.message);
-        status_word_keep(report, true, &sentence);
+        status_word_keep(report, true, CODE_UNREADABLE, &sentence);
     }
     for (size_t i = 0; i < intake->nschedules; i++)
         add_schedule_problem(report, &intake->schedules[i], intake->now,

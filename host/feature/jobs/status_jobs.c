@@ -15,14 +15,13 @@ static void add_problem(struct status_report *report, const char *listener,
 {
     if (count == 0)
         return;
-    status_word_say(report, true,
-                    "listener '%s' has %" PRId64
-                    " %s job%s; see `moontide jobs --status %s`, then %s",
-                    listener, count, status, count == 1 ? "" : "s", status,
-                    advice);
-    status_word_classify(
-        report, strcmp(status, "failed") == 0 ? "jobs_failed" : "jobs_blocked",
-        listener, count, NULL);
+    status_word_say(
+        report, true,
+        strcmp(status, "failed") == 0 ? CODE_JOBS_FAILED : CODE_JOBS_BLOCKED,
+        "listener '%s' has %" PRId64
+        " %s job%s; see `moontide jobs --status %s`, then %s",
+        listener, count, status, count == 1 ? "" : "s", status, advice);
+    status_word_classify(report, listener, count, NULL);
 }
 
 static void note_wait(struct status_report *report, const struct typed_env *env,
@@ -44,14 +43,14 @@ static void note_wait(struct status_report *report, const struct typed_env *env,
         &sentence,
         ", because a service answered 429; `moontide "
         "jobs retry --listener NAME --status pending` ends the wait");
-    status_word_keep(report, false, &sentence);
+    status_word_keep(report, false, CODE_JOBS_THROTTLED, &sentence);
     buffer_free(&sentence);
 }
 
 static void note_gap(void *report, const char *listener, const char *sentence)
 {
     (void)listener;
-    status_word_say(report, false, "%s", sentence);
+    status_word_say(report, false, CODE_JOBS_GAP, "%s", sentence);
 }
 
 static enum status read_all(void *self, const struct status_reading *reading,
@@ -69,19 +68,18 @@ static enum status read_all(void *self, const struct status_reading *reading,
     /* An application without typed listeners needs no privileges on these
      * tables. */
     if (status != STATUS_OK && env.types != NULL && env.types->nlisteners > 0)
-        status_word_say(report, true, "the jobs cannot be read: %s",
-                        diag->message);
+        status_word_say(report, true, CODE_UNREADABLE,
+                        "the jobs cannot be read: %s", diag->message);
     for (size_t i = 0; i < own->counts.count; i++) {
         const struct job_count *count = &own->counts.items[i];
 
         if (count->paused) {
             status_word_say(
-                report, true,
+                report, true, CODE_JOBS_PAUSED,
                 "listener '%s' is paused; continue it with `moontide "
                 "jobs resume`",
                 count->listener);
-            status_word_classify(report, "jobs_paused", count->listener, 0,
-                                 NULL);
+            status_word_classify(report, count->listener, 0, NULL);
         }
         job_unattended_check(reading, &env, &own->counts, count);
         note_wait(report, &env, count);

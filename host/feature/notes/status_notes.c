@@ -17,7 +17,7 @@ static void say(struct status_report *report, const struct figure *note,
     status_word_age(&sentence, now > note->at ? now - note->at : 0);
     buffer_printf(&sentence, " ago); search the hosts' logs for %s",
                   note->kind);
-    status_word_keep(report, false, &sentence);
+    status_word_keep(report, false, status_code_find(note->kind), &sentence);
     buffer_free(&sentence);
 }
 

@@ -82,10 +82,10 @@ void outbox_unattended_check(const struct status_reading *reading,
         .app = reading->app, .publisher = publisher, .backlog = backlog};
 
     if (status_unattended_confirm(reading, poll_own, &check)) {
-        status_unattended_say(reading->report, "publisher", backlog->route,
-                              "messages");
-        status_word_classify(reading->report, "outbox_overdue", backlog->route,
-                             backlog->count, NULL);
+        status_unattended_say(reading->report, CODE_OUTBOX_OVERDUE, "publisher",
+                              backlog->route, "messages");
+        status_word_classify(reading->report, backlog->route, backlog->count,
+                             NULL);
     }
     buffer_free(&check.first);
 }
@@ -125,10 +125,10 @@ void outbox_unattended_check_foreign(const struct status_reading *reading,
     if (!status_unattended_confirm(reading, poll_foreign, &check))
         return;
     status_word_say(
-        report, true,
+        report, true, CODE_FOREIGN_OVERDUE,
         "outbox '%s' has waiting messages, but no running host relays it",
         declared->title);
-    status_word_classify(report, "foreign_overdue",
+    status_word_classify(report,
                          arena_string(&report->arena, text_of(declared->name)),
                          backlog->count, NULL);
 }

@@ -45,24 +45,24 @@ static void judge_own(const struct application *app,
         staged += entry->count;
         if (relays && entry->parked > 0) {
             status_word_say(
-                own->report, true,
+                own->report, true, CODE_PARKED,
                 "publisher '%s' has %" PRId64 " parked message%s; see "
                 "`moontide outbox --status parked`, then retry or delete",
                 entry->route, entry->parked, entry->parked == 1 ? "" : "s");
-            status_word_classify(own->report, "parked", entry->route,
-                                 entry->parked, NULL);
+            status_word_classify(own->report, entry->route, entry->parked,
+                                 NULL);
         }
         if (relays && script != NULL &&
             publishers_find(script_publishers(script), text_of(entry->route)) ==
                 NULL)
             status_word_say(
-                own->report, true,
+                own->report, true, CODE_PUBLISHER_UNDECLARED,
                 "publisher '%s' has unsent messages, but no script declares it",
                 entry->route);
     }
     if (!relays && staged > 0)
         status_word_say(
-            own->report, false,
+            own->report, false, CODE_RELAY_OFF,
             "%" PRId64 " message%s staged in the outbox, and the relay is off; "
             "set outbox.relay = true unless you run your own",
             staged, staged == 1 ? " is" : "s are");
@@ -148,8 +148,9 @@ static void add_foreign(const struct status_reading *reading,
                  : count_collection(app, declared, &found, &diag);
 
     if (status != STATUS_OK)
-        status_word_say(own->report, true, "outbox '%s' cannot be read: %s",
-                        declared->title, diag.message);
+        status_word_say(own->report, true, CODE_UNREADABLE,
+                        "outbox '%s' cannot be read: %s", declared->title,
+                        diag.message);
     if (found.count + found.processing + found.parked == 0)
         return;
     if (!app->stages_only && should_send(states, declared->publisher->name))
@@ -163,20 +164,19 @@ static void add_foreign(const struct status_reading *reading,
         entry->oldest_at = found.oldest_at;
     if (found.parked > 0 && declared->table == NULL) {
         status_word_say(
-            own->report, true,
+            own->report, true, CODE_FOREIGN_PARKED,
             "outbox '%s' has %" PRId64
             " parked document%s; read last_error in MongoDB, then set status "
             "to pending or delete",
             declared->title, found.parked, found.parked == 1 ? "" : "s");
     } else if (found.parked > 0) {
         status_word_say(
-            own->report, true,
+            own->report, true, CODE_FOREIGN_PARKED,
             "outbox '%s' has %" PRId64 " parked message%s; see `moontide "
             "outbox --from %s --status parked`, then retry or delete",
             declared->title, found.parked, found.parked == 1 ? "" : "s",
             declared->name);
-        status_word_classify(own->report, "foreign_parked", declared->name,
-                             found.parked, NULL);
+        status_word_classify(own->report, declared->name, found.parked, NULL);
     }
 }
 
@@ -187,7 +187,7 @@ static void note_timeouts(const struct script *script, const char *publisher,
 
     pause_warning_write(script, publisher, &warning);
     if (warning.len > 0)
-        status_word_keep(report, false, &warning);
+        status_word_keep(report, false, CODE_PUBLISHER_PAUSED, &warning);
     buffer_free(&warning);
 }
 
@@ -207,19 +207,18 @@ static void add_state(const struct script *script,
     entry->error = state->paused ? state->pause_reason : state->outage;
     if (state->paused)
         status_word_say(
-            own->report, gone,
+            own->report, gone, CODE_PUBLISHER_PAUSED,
             "publisher '%s' is paused%s%s; continue with `moontide outbox "
             "resume %s`",
             state->name, gone ? ": " : "", gone ? state->pause_reason : "",
             state->name);
     else if (state->outage != NULL)
-        status_word_say(own->report, true, "publisher '%s' is unavailable: %s",
-                        state->name, state->outage);
+        status_word_say(own->report, true, CODE_PUBLISHER_UNAVAILABLE,
+                        "publisher '%s' is unavailable: %s", state->name,
+                        state->outage);
     if (state->paused ? gone : state->outage != NULL)
-        status_word_classify(own->report,
-                             state->paused ? "publisher_paused"
-                                           : "publisher_unavailable",
-                             state->name, entry->count, entry->error);
+        status_word_classify(own->report, state->name, entry->count,
+                             entry->error);
     if (state->paused)
         note_timeouts(script, state->name, own->report);
 }
@@ -244,7 +243,7 @@ static void add_delayed(struct application *app, struct status_outbox *own)
          optional_tables_can_read(app, TABLE_OUTBOX_DELAYS)) &&
         db_rows_each(app->db, SQL(OUTBOX_DELAY_COUNTS), take_delayed, own,
                      &diag) != STATUS_OK)
-        status_word_say(own->report, true,
+        status_word_say(own->report, true, CODE_UNREADABLE,
                         "the delayed messages cannot be read: %s",
                         diag.message);
 }
@@ -286,7 +285,7 @@ static enum status read_rest(void *self, const struct status_reading *reading,
         status = publisher_states_read(&app->outbox, &own->report->arena,
                                        &states, diag);
     if (status != STATUS_OK)
-        status_word_say(own->report, true,
+        status_word_say(own->report, true, CODE_UNREADABLE,
                         "the states of the publishers cannot be read: %s",
                         diag->message);
     for (size_t i = 0; publishers != NULL && i < publishers->count; i++)

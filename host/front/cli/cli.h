@@ -39,6 +39,7 @@ enum cli_subcommand_flags {
     CLI_HIDDEN = 1 << 0,       /* not in help and completion */
     CLI_PASS_THROUGH = 1 << 1, /* all later arguments are positional */
     CLI_PATHS = 1 << 2,        /* positional arguments are paths, any bytes */
+    CLI_ANY_WORD = 1 << 3,     /* `words` only complete; others are allowed */
 };
 
 #define CLI_MANY (-1) /* any number of positional arguments */
@@ -136,6 +137,7 @@ enum status cli_dev(struct cli *cli, struct diag *diag);
 enum status cli_check(struct cli *cli, struct diag *diag);
 enum status cli_types(struct cli *cli, struct diag *diag);
 enum status cli_plan(struct cli *cli, struct diag *diag);
+enum status cli_explain(struct cli *cli, struct diag *diag);
 enum status cli_openapi(struct cli *cli, struct diag *diag);
 enum status cli_schema(struct cli *cli, struct diag *diag);
 enum status cli_run(struct cli *cli, struct diag *diag);

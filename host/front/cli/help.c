@@ -6,8 +6,7 @@
 #define COLUMN    24 /* column at which descriptions start */
 #define TEXT_COLS 78
 
-/* Prints word-wrapped text. The first line starts at column `at`. */
-static void print_wrapped(FILE *out, const char *text, int at, int indent)
+void help_wrap(FILE *out, const char *text, int at, int indent)
 {
     while (*text != '\0') {
         int len = (int)strcspn(text, " ");
@@ -36,7 +35,7 @@ static void print_entry(FILE *out, const char *left, const char *doc)
         width = 0;
     }
     fprintf(out, "%*s", COLUMN - width, "");
-    print_wrapped(out, doc, COLUMN, COLUMN);
+    help_wrap(out, doc, COLUMN, COLUMN);
 }
 
 static void print_options(FILE *out, const struct cli_option *options)
@@ -71,7 +70,7 @@ static void print_subcommand(const struct cli *cli,
     fprintf(out, "%s: %s.\n", subcommand->name, subcommand->doc);
     if (subcommand->details != NULL) {
         fputc('\n', out);
-        print_wrapped(out, subcommand->details, 0, 0);
+        help_wrap(out, subcommand->details, 0, 0);
     }
     if (OPERATOR_OPTIONS(subcommand)->name != NULL) {
         print_heading(cli, out, "Options");

@@ -11,4 +11,7 @@ void help_print(const struct cli *cli, const struct cli_subcommand *subcommand,
                 FILE *out);
 void help_version(const struct cli *cli);
 
+/** Prints word-wrapped text. The first line starts at column `at`. */
+void help_wrap(FILE *out, const char *text, int at, int indent);
+
 #endif

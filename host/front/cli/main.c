@@ -8,9 +8,11 @@
 #include "front/cli/parse.h"
 #include "front/cli/streams.h"
 
+#include "app/deploy/plan/plan.h"
 #include "base/log_queue.h"
 #include "base/result.h"
 #include "driver/db/url.h"
+#include "front/codes/codes.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -43,6 +45,14 @@ static void write_message(struct buffer *out, const char *message)
     }
 }
 
+/* The hint gets no line of its own, because programs read the last line. */
+static void append_code(struct buffer *line, const char *code)
+{
+    line->len--; /* the line break */
+    plan_append_code(line, code);
+    buffer_printf(line, " (see `moontide explain %s`)\n", code);
+}
+
 static void print_error(const struct cli *cli, struct diag *diag)
 {
     struct buffer line = BUFFER_EMPTY;
@@ -51,6 +61,8 @@ static void print_error(const struct cli *cli, struct diag *diag)
     buffer_append_string(&line, cli->color_err ? "\033[1;31mmoontide:\033[0m "
                                                : "moontide: ");
     write_message(&line, diag->message);
+    if (!cli->json && codes_find(diag->constraint) != NULL)
+        append_code(&line, diag->constraint);
     if (cli->json) {
         struct result r = {.out = &line, .first = true};
 

@@ -282,7 +282,8 @@ static enum status check_arguments(const struct cli *cli, struct diag *diag)
             "%s%s%s",
             subcommand->name, cli->args[subcommand->max_args], subcommand->name,
             subcommand->arguments[0] != '\0' ? " " : "", subcommand->arguments);
-    if (subcommand->words != NULL && cli->nargs > 0) {
+    if (subcommand->words != NULL && cli->nargs > 0 &&
+        (subcommand->flags & CLI_ANY_WORD) == 0) {
         const char *near;
 
         for (size_t i = 0; subcommand->words[i] != NULL; i++) {

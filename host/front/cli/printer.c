@@ -1,6 +1,7 @@
 #include "front/cli/printer.h"
 
 #include "front/cli/output.h"
+#include "front/codes/codes.h"
 #include "script/vm/tool.h"
 
 #include <lauxlib.h>
@@ -131,6 +132,20 @@ static int native_base64(lua_State *L)
     return push_text(L, (struct text){(const char *)bytes, len});
 }
 
+static int native_failure_code(lua_State *L)
+{
+    const struct code *code = codes_of_failure(text_at(L, 1));
+
+    lua_pushstring(L, code != NULL ? code->name : NULL);
+    return 1;
+}
+
+static int native_hint(lua_State *L)
+{
+    lua_pushfstring(L, CODES_HINT, luaL_checkstring(L, 1));
+    return 1;
+}
+
 static int print_body(lua_State *L)
 {
     static const luaL_Reg functions[] = {
@@ -138,7 +153,8 @@ static int print_body(lua_State *L)
         {"write", native_write},       {"table", native_table},
         {"safe", native_safe},         {"grouped", native_grouped},
         {"duration", native_duration}, {"age", native_age},
-        {"base64", native_base64},     {NULL, NULL},
+        {"base64", native_base64},     {"failure_code", native_failure_code},
+        {"hint", native_hint},         {NULL, NULL},
     };
     struct printer *printer = lua_touserdata(L, 1);
 

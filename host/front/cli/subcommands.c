@@ -1,4 +1,5 @@
 #include "front/cli/cli.h"
+#include "front/codes/codes.h"
 
 const struct cli_option cli_global_options[] = {
     {.name = "config",
@@ -326,6 +327,20 @@ const struct cli_subcommand cli_subcommands[] = {
          "refused, halt a consumer or need --accept.",
      .options = plan_options,
      .run = cli_plan},
+    {.name = "explain",
+     .arguments = "[CODE...]",
+     .doc = "explain a finding, problem, note or failure class",
+     .details = "Prints the cause, the risk and the remedy. Messages end with "
+                "their code, such as plan/uneven, status/halted or "
+                "failure/timeout. A name alone prints every code with that "
+                "name. Without CODE, it lists all codes, and with `plan`, "
+                "`status` or `failure`, those of that family. Needs no "
+                "configuration and no database.",
+     .options = no_options,
+     .max_args = CLI_MANY,
+     .flags = CLI_ANY_WORD,
+     .words = codes_names,
+     .run = cli_explain},
     {.name = "openapi",
      .arguments = "",
      .doc = "print the OpenAPI document of the application's HTTP API",

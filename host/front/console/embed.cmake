@@ -4,6 +4,7 @@ find_file(CHART_JS chart.min.js PATHS ENV CHART_JS_DIR /usr/share/javascript/cha
 set(PAGE ${CMAKE_CURRENT_LIST_DIR})
 file(GLOB PAGE_FILES CONFIGURE_DEPENDS
   ${PAGE}/*.html ${PAGE}/*.css ${PAGE}/*.js ${PAGE}/*.svg)
+list(APPEND PAGE_FILES ${GENERATED}/codes.json)
 add_custom_command(
   OUTPUT ${GENERATED}/console_files.c
   COMMAND ${PYTHON} ${PAGE}/embed.py ${GENERATED}/console_files.c

@@ -5,7 +5,7 @@ import pathlib
 import sys
 
 TYPES = {".html": "text/html", ".css": "text/css", ".js": "text/javascript",
-         ".svg": "image/svg+xml"}
+         ".svg": "image/svg+xml", ".json": "application/json"}
 
 
 def row(path: pathlib.Path) -> str:

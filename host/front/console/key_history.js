@@ -1,8 +1,9 @@
 // The history of one read model, as a timeline with the newest event first.
 import { details } from "./actions.js";
 import { ApiError, get } from "./api.js";
-import { errorText, json, preview } from "./code.js";
+import { json, preview } from "./code.js";
 import { h } from "./dom.js";
+import { failureText } from "./explain.js";
 import { filters } from "./filters.js";
 import { count, time } from "./format.js";
 import { limitOf } from "./list.js";
@@ -44,7 +45,7 @@ function item({ event, outcome, pending, status, reason, changes }, topic, fixed
       status ? badge(status) : h("span", { class: `badge ${tone}` }, outcome), pending && muted("not applied yet"),
       positionLink(topic, event.position), time(event.occurred_at),
       link("State here", SCREEN, { ...fixed, at: String(event.position) })),
-    errorText(reason), changes.length > 0 && h("dl", { class: "changes" }, changes.map(changeRow)));
+    failureText(reason), changes.length > 0 && h("dl", { class: "changes" }, changes.map(changeRow)));
 }
 
 /** @param {Api.KeyHistory} page @param {Query} query @param {Query} fixed */

@@ -3,6 +3,7 @@ import { action } from "./actions.js";
 import { get } from "./api.js";
 import { errorText } from "./code.js";
 import { h } from "./dom.js";
+import { explain, explainFailure } from "./explain.js";
 import { count, plural, words } from "./format.js";
 import { bulkButton } from "./list.js";
 import { unlessUnread } from "./partial.js";
@@ -23,6 +24,8 @@ import { buttons, href, muted, sentence } from "./widgets.js";
  */
 
 const ERROR_KEEP_MS = 30000;
+/** The kinds whose error begins with a failure class. */
+const FAILING = ["halted", "blocked", "dead_letters", "retrying", "jobs_failed", "deadlines_dead", "deadlines_failed"];
 /** The class and script line before an error. A short row needs the room for the message. */
 const PLACE = /^(?:\w+: )?\S+\.lua:\d+: /;
 
@@ -124,19 +127,21 @@ function errorOf({ kind, subject, error }) {
 }
 
 /** The findings with their sentences, the most urgent and then the largest first. @param {Api.Status} status */
-export const ranked = ({ findings, problems }) => findings
-  .map((finding, i) => ({ ...finding, kind: RANKS.includes(finding.kind) ? finding.kind : "other", sentence: problems[i] }))
+export const ranked = ({ findings, problems, problem_codes: codes }) => findings
+  .map((finding, i) => ({ ...finding, kind: RANKS.includes(finding.kind) ? finding.kind : "other",
+    sentence: problems[i], code: codes[i] }))
   .sort((a, b) => RANKS.indexOf(a.kind) - RANKS.indexOf(b.kind) || b.count - a.count);
 
 /** @param {ReturnType<typeof ranked>} problems @param {Api.Status} status */
 export async function problemRows(problems, status) {
   return h("ol", { class: "problems" }, await Promise.all(problems.map(async (problem) => {
     const kind = KINDS[problem.kind], name = problem.subject ?? "", target = kind.href?.(name);
+    const error = await errorOf(problem);
     const title = kind.text ? [h("strong", {}, name), " ", kind.text(problem.count, name, status)] : sentence(problem.sentence);
     return h("li", { "data-key": `${problem.kind} ${name}` },
       h("span", { class: `badge ${kind.tone}` }, kind.label),
-      h("details", {}, h("summary", {}, h("span", {}, title), errorText((await errorOf(problem))?.replace(PLACE, ""))),
-        h("p", {}, muted(sentence(problem.sentence)))),
+      h("details", {}, h("summary", {}, h("span", {}, title), errorText(error?.replace(PLACE, ""))),
+        h("p", {}, muted(sentence(problem.sentence)), " ", explain(problem.code), " ", FAILING.includes(problem.kind) && explainFailure(error))),
       buttons(kind.button?.(name, status),
         target && target !== location.hash && h("a", { class: "button", href: target }, "Inspect")));
   })));

@@ -2,8 +2,9 @@ import { action } from "./actions.js";
 import { activityPanels } from "./activity.js";
 import { get } from "./api.js";
 import { chart } from "./charts.js";
-import { errorText, failingLine, sourceLink } from "./code.js";
+import { failingLine, sourceLink } from "./code.js";
 import { h } from "./dom.js";
+import { explain, failureText } from "./explain.js";
 import { filters } from "./filters.js";
 import { count, duration, plural, rate, sum, time, words } from "./format.js";
 import { rateOf } from "./history.js";
@@ -39,7 +40,7 @@ export const consumerTable = (list) => table(list, (c) => `${c.type} ${c.name} $
   Lag: lagOf,
   Rate: (c) => rate(rateOf("consumer", c.name)),
   Failed: (c) => c.failed_messages + waiting(c) > 0 ? failedOf(c) : null,
-  Error: (c) => errorText(c.last_error?.reason),
+  Error: (c) => failureText(c.last_error?.reason),
 }) ?? empty("No consumers", "Projections, listeners, sagas and routes appear here.");
 
 /** @param {Api.Consumer} c @param {boolean} projection */
@@ -78,7 +79,7 @@ async function detail(name, declared, sample) {
       .flatMap((topic, i) => [i ? ", " : "", link(topic, "events", { topic })])],
       controls(c, !!declared?.kind.endsWith("projection"))),
     problems.length > 0 && panel("Problems", await problemRows(ranked(status), status)),
-    notes.map((text) => notice("info", h("span", {}, sentence(text)))),
+    notes.map((text, i) => notice("info", h("span", {}, sentence(text), " ", explain(status.note_codes[i])))),
     c.replay && panel("Rebuild", h("div", { class: "padded" }, progress(c)),
       muted(`${c.replay.percent}% · position ${count(c.replay.position)} of ${count(c.replay.through)}`)),
     facts({

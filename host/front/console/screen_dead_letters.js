@@ -1,11 +1,12 @@
 import { action, details } from "./actions.js";
 import { get } from "./api.js";
-import { errorText, failingLine, json, stackTrace } from "./code.js";
+import { failingLine, json, stackTrace } from "./code.js";
+import { failureNotice, failureText } from "./explain.js";
 import { filters, PERIOD } from "./filters.js";
 import { count, plural, time } from "./format.js";
 import { pagedList } from "./list.js";
 import { correlationLink, eventLink } from "./screen_events.js";
-import { badge, buttons, empty, facts, heading, link, muted, notice, panel, table } from "./widgets.js";
+import { badge, buttons, empty, facts, heading, link, muted, panel, table } from "./widgets.js";
 
 const SCREEN = "dead-letters";
 const STATUSES = ["", "DEAD_LETTER", "DEAD_LETTER_KEY", "FAILED", "HALTED", "WAITING"];
@@ -19,7 +20,7 @@ export async function causes(consumer, all) {
   return total > 0 && panel("Causes", table(largest, (g) => `${g.consumer} ${g.cause}`, {
     "Messages": (g) => link(plural(g.count, "message"), SCREEN, { consumer: g.consumer, error: g.cause || undefined }),
     "Consumer": (g) => g.consumer,
-    "Latest error": (g) => errorText(g.reason),
+    "Latest error": (g) => failureText(g.reason),
     "Last seen": (g) => time(g.recorded_at),
   }), groups.length > largest.length && [muted(`The ${largest.length} largest of ${count(groups.length)} causes.`),
     !all && link("Show more", SCREEN, { consumer, causes: "all" })],
@@ -30,7 +31,7 @@ export async function causes(consumer, all) {
 async function inspect({ id, consumer }) {
   const { messages: [letter] } = await get("dead-letters/show", { id, consumer });
   return [
-    letter.reason && notice("bad", letter.reason),
+    failureNotice(letter.reason),
     buttons(action("Retry", "dead-letters/retry", { id, consumer }),
       action("Delete", "dead-letters/delete", { id, consumer }, `${consumer} will never apply this message.`)),
     facts({
@@ -58,7 +59,7 @@ export const letterList = {
     Key: (m) => m.key,
     Consumer: (m) => m.consumer,
     Status: (m) => badge(m.status),
-    Error: (m) => errorText(m.reason),
+    Error: (m) => failureText(m.reason),
     Recorded: (m) => time(m.recorded_at),
   },
   empty: () => empty("No dead letters", "No message has failed, or nothing matches the filter."),

@@ -1,16 +1,17 @@
 import { action, details } from "./actions.js";
 import { get } from "./api.js";
-import { errorText, failingLine, json, stackTrace } from "./code.js";
+import { failingLine, json, stackTrace } from "./code.js";
+import { failureNotice, failureText } from "./explain.js";
 import { filters, PERIOD } from "./filters.js";
 import { time } from "./format.js";
 import { pagedList } from "./list.js";
-import { badge, empty, heading, link, namesOf, notice, panel } from "./widgets.js";
+import { badge, empty, heading, link, namesOf, panel } from "./widgets.js";
 
 /** @param {string} id */
 async function inspect(id) {
   const { deadlines: [deadline] } = await get("deadlines/show", { id });
   return [
-    deadline.failure_reason && notice("bad", deadline.failure_reason),
+    failureNotice(deadline.failure_reason),
     await failingLine(deadline.failure_reason),
     deadline.stack_trace && stackTrace(deadline.stack_trace),
     panel("Payload", json(deadline.payload)), panel("Metadata", json(deadline.metadata)),
@@ -29,7 +30,7 @@ export const deadlineList = {
     Type: (d) => d.saga_type,
     Status: (d) => badge(d.status),
     Due: (d) => time(d.due_at),
-    Error: (d) => errorText(d.failure_reason),
+    Error: (d) => failureText(d.failure_reason),
     Actions: ({ id, name, status }) => status === "PENDING"
       ? action("Fire now", "deadlines/fire", { id }, `The saga continues as if ${name} were due.`)
       : action("Retry", "deadlines/retry", { id }),

@@ -1,6 +1,7 @@
 import { action, details } from "./actions.js";
 import { get } from "./api.js";
-import { errorText, failingLine, json, stackTrace } from "./code.js";
+import { failingLine, json, stackTrace } from "./code.js";
+import { failureNotice, failureText } from "./explain.js";
 import { filters, PERIOD } from "./filters.js";
 import { count, time } from "./format.js";
 import { pagedList } from "./list.js";
@@ -16,7 +17,7 @@ export const jobCounts = (status, listener) => status.jobs.find((j) => j.listene
 async function inspect(id) {
   const { jobs: [job] } = await get("jobs/show", { id });
   return [
-    [job.last_error, job.payload_error].map((error) => error && notice("bad", error)),
+    failureNotice(job.last_error), job.payload_error && notice("bad", job.payload_error),
     buttons(job.status === "failed" && action("Retry", "jobs/retry", { id }),
       job.status === "scheduled" && action("Run now", "jobs/retry", { id, status: job.status }),
       job.status !== "done" && action("Delete", "jobs/delete", { id, status: job.status }, "This job will never complete.")),
@@ -27,7 +28,7 @@ async function inspect(id) {
       "Next attempt": time(job.next_attempt_at), "Priority": job.priority || null, "Unique": job.unique,
     }),
     job.errors?.length ? panel("Errors", table(job.errors, (e) => `${e.at} ${e.attempt}`, {
-      Attempt: (e) => e.attempt, Time: (e) => time(e.at), Error: (e) => errorText(e.error),
+      Attempt: (e) => e.attempt, Time: (e) => time(e.at), Error: (e) => failureText(e.error),
     })) : null,
     await failingLine(job.last_error),
     job.stack_trace && stackTrace(job.stack_trace),
@@ -48,7 +49,7 @@ export const jobList = {
     Listener: (j) => j.listener,
     Status: (j) => badge(j.status),
     Attempts: (j) => j.attempts,
-    Error: (j) => errorText(j.last_error),
+    Error: (j) => failureText(j.last_error),
     Created: (j) => j.status === "scheduled" ? null : time(j.created_at),
     Due: (j) => time(j.next_attempt_at),
   },

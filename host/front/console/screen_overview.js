@@ -1,5 +1,6 @@
 import { chart } from "./charts.js";
 import { h } from "./dom.js";
+import { explain } from "./explain.js";
 import { count, plural, rate, sum } from "./format.js";
 import { rateOf, samples } from "./history.js";
 import { isPartial, unlessUnread } from "./partial.js";
@@ -73,6 +74,7 @@ export async function overview({ query, status }) {
       "State": (a) => a.state,
       "Streams": (a) => count(a.streams),
     })),
-    notes.length > 0 && panel("Notes", h("ul", { class: "notes" }, notes.map((text) => h("li", {}, sentence(text))))),
+    notes.length > 0 && panel("Notes", h("ul", { class: "notes" }, notes.map((text, i) =>
+      h("li", {}, sentence(text), " ", explain(status.note_codes[i]))))),
   ];
 }

@@ -2,6 +2,7 @@ import { action, details } from "./actions.js";
 import { get } from "./api.js";
 import { errorText } from "./code.js";
 import { h } from "./dom.js";
+import { failureText } from "./explain.js";
 import { count, time } from "./format.js";
 import { badge, buttons, empty, heading, muted, notice, panel, table } from "./widgets.js";
 
@@ -46,7 +47,7 @@ async function requestPanel(counts) {
     Type: (r) => r.type,
     Status: (r) => badge(r.status),
     Requested: (r) => time(r.requested_at),
-    Error: (r) => errorText(r.last_error),
+    Error: (r) => failureText(r.last_error),
     Actions: requestActions,
   }) ?? empty("No job requests", "A request from SQL stays here until a host has created its jobs."),
   muted(statuses.map((status) => `${count(counts[status])} ${status}`).join(", ")),

@@ -56,6 +56,12 @@ declare namespace Api {
     problems: string[];
     findings: Finding[];
     notes: string[];
+    problem_codes: string[];
+    note_codes: string[];
+  }
+  interface Explanation {
+    code: string; summary: string; cause: string; risk: string; remedy: string; see: string;
+    start: string | null; reload: string | null;
   }
   interface StepRule {
     name: string; publisher: string; command: string; pivot: boolean;

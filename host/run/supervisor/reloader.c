@@ -1,6 +1,7 @@
 #include "run/supervisor/reloader.h"
 
 #include "app/config/config_change.h"
+#include "app/deploy/plan/plan.h"
 #include "engine/core/attempt_slot.h"
 #include "run/supervisor/reload_trigger.h"
 #include "run/supervisor/script_child.h"
@@ -135,14 +136,23 @@ static void end_round(struct reloader *reloader)
 
 static void refuse(struct reloader *reloader, const struct diag *why)
 {
+    const char *code = reloader->findings.len > 0
+                           ? plan_code_of_refusal(
+                                 buffer_text(&reloader->findings), why->message)
+                           : NULL;
+    struct buffer fields = BUFFER_EMPTY;
     struct log_about about;
 
+    if (code != NULL)
+        log_field(&fields, "code", text_of(code));
     about = about_save(reloader);
+    about.fields = fields.data;
     about.every = true; /* each save may have a different error */
     log_write(
         log_of(reloader), LOG_ERROR, &about,
         "the saved scripts were refused, and version %.*s keeps running: %s",
         SCRIPT_VERSION_SHOWN, reloader->live.hash, why->message);
+    buffer_free(&fields);
     record(reloader, "", why->message);
     metrics_add(reloader->supervisor->metrics.at, METRIC_RELOADS, "refused", "",
                 1);

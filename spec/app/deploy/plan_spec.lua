@@ -246,7 +246,7 @@ for change, start, reload in read "docs/reference/codes.md":gmatch(ENTRY) do
   MANUAL[change] = { start = start, reload = reload }
 end
 
-describe("the manual's table of changes", function()
+describe("the manual's page of codes", function()
   it("has the verdicts of the code", function()
     local code = {}
     local header = read "host/app/deploy/plan/verdicts.h"

@@ -16,6 +16,18 @@
 /* They must fit into one message of a worker to its supervisor. */
 #define FINDINGS_MAX (48 * 1024)
 
+static void log_warning(const struct plan *plan, const struct finding *f)
+{
+    struct buffer fields = BUFFER_EMPTY;
+
+    log_field(&fields, "code", text_of(plan_code(f->change)));
+    log_write(&plan->app->log, LOG_WARN,
+              &(struct log_about){
+                  .consumer = f->name, .fields = fields.data, .every = true},
+              "%s", f->message);
+    buffer_free(&fields);
+}
+
 static void log_warnings(const struct plan *plan)
 {
     /* A consumer reports its own halt, and a source its warnings. */
@@ -25,9 +37,7 @@ static void log_warnings(const struct plan *plan)
              f->change != CHANGE_SOURCE_WARNING) ||
             f->change == CHANGE_LIKELY_RENAME || f->change == CHANGE_REPEATS ||
             f->change == CHANGE_UNEVEN)
-            log_write(&plan->app->log, LOG_WARN,
-                      &(struct log_about){.consumer = f->name, .every = true},
-                      "%s", f->message);
+            log_warning(plan, f);
 }
 
 static enum status try_rebuild(struct plan *plan, const struct declaration *d,

@@ -28,11 +28,11 @@
 #define SHOWN_MAX (DIAG_MESSAGE_SIZE - 256)
 
 static const struct {
-    const char *word;
+    const char *word, *code;
     enum verdict start, reload;
 } CHANGES[] = {
 #define CHANGE_ROW(name, word, start, reload)                                  \
-    {word, VERDICT_##start, VERDICT_##reload},
+    {word, "plan/" word, VERDICT_##start, VERDICT_##reload},
     CHANGE_MAP(CHANGE_ROW)
 #undef CHANGE_ROW
 };
@@ -41,6 +41,18 @@ enum verdict plan_verdict(enum change change, enum plan_occasion occasion)
 {
     return occasion == PLAN_RELOAD ? CHANGES[change].reload
                                    : CHANGES[change].start;
+}
+
+const char *plan_code(enum change change)
+{
+    return CHANGES[change].code;
+}
+
+void plan_append_code(struct buffer *text, const char *code)
+{
+    const bool is_sql = text->len > 0 && text->data[text->len - 1] == ';';
+
+    buffer_printf(text, "%s [%s]", is_sql ? " --" : "", code);
 }
 
 enum verdict plan_start_of(const struct plan *plan, const char *name)
@@ -119,13 +131,48 @@ static void write_member(struct json_value item, const char *name,
     buffer_free(&scratch);
 }
 
-void plan_write_lines(struct text json, struct buffer *lines)
+/* NULL for a change that only a later release knows. */
+static const char *code_of(struct json_value item)
+{
+    struct buffer word = BUFFER_EMPTY;
+    const char *code = NULL;
+
+    write_member(item, "change", &word);
+    for (size_t i = 0; i < sizeof(CHANGES) / sizeof(*CHANGES); i++)
+        if (text_equal(buffer_text(&word), text_of(CHANGES[i].word)))
+            code = CHANGES[i].code;
+    buffer_free(&word);
+    return code;
+}
+
+const char *plan_code_of_refusal(struct text json, const char *refusal)
+{
+    struct json_members items = json_members_of(json_first(json));
+    struct buffer message = BUFFER_EMPTY;
+    struct json_value item;
+    const char *code = NULL;
+
+    while (code == NULL && json_items_next(&items, &item) &&
+           item.kind == JSON_OBJECT) {
+        buffer_clear(&message);
+        write_member(item, "message", &message);
+        if (message.len > 0 && strstr(refusal, message.data) != NULL)
+            code = code_of(item);
+    }
+    buffer_free(&message);
+    return code;
+}
+
+const char *plan_write_lines(struct text json, struct buffer *lines)
 {
     struct json_members items = json_members_of(json_first(json));
     struct buffer start = BUFFER_EMPTY, reload = BUFFER_EMPTY;
     struct json_value item;
+    const char *notable = NULL;
 
     while (json_items_next(&items, &item) && item.kind == JSON_OBJECT) {
+        const char *code = code_of(item);
+
         buffer_clear(&start);
         buffer_clear(&reload);
         write_member(item, "start", &start);
@@ -137,10 +184,16 @@ void plan_write_lines(struct text json, struct buffer *lines)
             buffer_printf(lines, " (start: %s, reload: %s): ",
                           buffer_text(&start).data, buffer_text(&reload).data);
         write_member(item, "message", lines);
+        if (code != NULL)
+            plan_append_code(lines, code);
         buffer_append_char(lines, '\n');
+        if (notable == NULL &&
+            !text_equal(buffer_text(&reload), TEXT_LITERAL("allow")))
+            notable = code;
     }
     buffer_free(&start);
     buffer_free(&reload);
+    return notable;
 }
 
 void plan_add(struct plan *plan, enum change change, const char *name,
@@ -206,6 +259,12 @@ static int rank(const struct plan *plan, const struct finding *f)
     return verdict == VERDICT_ACCEPT && !plan->accept ? 2 : 0;
 }
 
+void plan_name_refusal(struct diag *diag, const char *code)
+{
+    if (diag != NULL && code != NULL)
+        snprintf(diag->constraint, sizeof(diag->constraint), "%s", code);
+}
+
 enum status plan_refusal(const struct plan *plan, struct diag *diag)
 {
     const struct finding *first = NULL;
@@ -230,6 +289,7 @@ enum status plan_refusal(const struct plan *plan, struct diag *diag)
                  : "");
     if (count > 1)
         diag_append(diag, " (and %zu more; see `moontide plan`)", count - 1);
+    plan_name_refusal(diag, plan_code(first->change));
     return first->status;
 }
 

@@ -87,8 +87,19 @@ enum status plan_take(struct plan *plan, enum change change, const char *name,
 bool plan_has(const struct plan *plan, enum change change, const char *name);
 
 /** Returns the status and message of the first finding that refuses the start
- * or the reload, or OK. */
+ * or the reload, or OK. diag->constraint gets its code. */
 enum status plan_refusal(const struct plan *plan, struct diag *diag) MUST_CHECK;
+
+/** Stores `code`, unless it is NULL, in diag->constraint. The message stays as
+ * it is, because JSON has it too; the command line appends the code. */
+void plan_name_refusal(struct diag *diag, const char *code);
+
+/** The constant text of a finding's code, such as "plan/uneven". */
+const char *plan_code(enum change change);
+
+/** Ends a message with " [CODE]". After statements to run, the code becomes a
+ * SQL comment, so that they can still be copied to the end of the line. */
+void plan_append_code(struct buffer *text, const char *code);
 
 enum verdict plan_verdict(enum change change, enum plan_occasion occasion);
 
@@ -104,7 +115,11 @@ extern const struct result_type plan_finding_type;
  * last item counts the remaining ones. */
 void plan_write(const struct plan *plan, size_t limit, struct buffer *json);
 
-/** Appends the items of such an array as lines of text. */
-void plan_write_lines(struct text json, struct buffer *lines);
+/** The code of the item of such an array that `refusal` quotes, or NULL. */
+const char *plan_code_of_refusal(struct text json, const char *refusal);
+
+/** Appends the items of such an array as lines of text. Returns the code of the
+ * first one that a reload does not simply allow, or NULL. */
+const char *plan_write_lines(struct text json, struct buffer *lines);
 
 #endif

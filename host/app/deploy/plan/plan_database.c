@@ -195,8 +195,10 @@ void plan_database_explain(struct application *app, struct diag *diag)
     if (needed_rights_survey(app, app->script, NULL, &found, &other) ==
         STATUS_OK)
         add_grants(&plan, &found, NULL);
-    if (plan_refusal(&plan, &other) != STATUS_OK)
+    if (plan_refusal(&plan, &other) != STATUS_OK) {
         diag_append(diag, "; %s", other.message);
+        plan_name_refusal(diag, other.constraint);
+    }
     buffer_free(&found.required);
     buffer_free(&found.optional);
     plan_free(&plan);

@@ -1,6 +1,6 @@
 /*
  * Verdicts -- what a start and a reload do about each kind of change.
- * docs/reference/codes.md has the same verdicts, and a spec compares the two.
+ * front/codes/plan.txt must explain each of them.
  */
 #ifndef HOST_APP_DEPLOY_PLAN_VERDICTS_H
 #define HOST_APP_DEPLOY_PLAN_VERDICTS_H

@@ -12,6 +12,7 @@ struct said {
 };
 
 struct hearing {
+    const char *code; /* see struct op_reloaded */
     struct buffer lines;
     struct buffer json; /* all answers, for --json */
     int count;
@@ -110,7 +111,11 @@ static enum status hear(void *arg, struct text line, struct diag *diag)
                       "version %.8s is already running: nothing has changed\n",
                       buffer_text(&said.version).data);
     if (said.plan.len > 0)
-        plan_write_lines(said.plan, &hearing->lines);
+        hearing->code = plan_write_lines(said.plan, &hearing->lines);
+    if (said.plan.len > 0 && status != STATUS_OK)
+        plan_name_refusal(
+            diag,
+            plan_code_of_refusal(said.plan, buffer_text(&said.message).data));
     said_free(&said);
     return status;
 }
@@ -152,6 +157,7 @@ static enum status run_reload(struct op_call *call, struct diag *diag)
                                      hear, &hearing, &asked, diag);
 
     result->hosts = hearing.count;
+    result->code = hearing.code;
     result->lines = arena_copy(&call->arena, buffer_text(&hearing.lines));
     op_write(call, &(struct text){hearing.json.data, hearing.json.len});
     buffer_free(&hearing.json);

@@ -25,6 +25,7 @@ extern const struct result_type op_scripts_answer;
 struct op_reloaded {
     struct text lines;
     int hosts;
+    const char *code; /* of a finding that deserves attention, or NULL */
 };
 
 #endif

@@ -50,6 +50,7 @@ static void advise(struct dev_change *change, const struct plan *plan,
             d->name);
     } else if (c != CHANGE_NOT_CHECKED && verdict != NULL) {
         buffer_printf(line, "%s: %s", verdict, f->message);
+        plan_append_code(line, plan_code(c));
     }
 }
 

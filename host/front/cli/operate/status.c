@@ -1,3 +1,4 @@
+#include "app/status/status_code.h"
 #include "app/status/status_json.h"
 #include "base/system.h"
 #include "front/cli/cli.h"
@@ -42,7 +43,7 @@ static enum status print_report(struct cli *cli,
         fwrite(json.data, 1, json.len, cli->out);
         buffer_free(&json);
     } else {
-        status_print(report, alone, cli->color_out, cli->out);
+        status_print(report, alone, !cli->quiet, cli->color_out, cli->out);
     }
     return cli_flush(cli, diag);
 }
@@ -114,9 +115,11 @@ static enum status show_away(struct poll_state *poll_state, enum status why,
 {
     const struct diag reason = *diag;
     const char *problem = reason.message;
+    const char *code = status_code_name(CODE_UNREADABLE);
     struct status_report report = {
         .arena = ARENA_EMPTY,
         .problems = &problem,
+        .problem_codes = &code,
         .nproblems = 1,
     };
     enum status status;

@@ -1,6 +1,7 @@
 #include "front/cli/operate/status_print.h"
 
 #include "app/deploy/facts/script_version.h"
+#include "app/deploy/plan/plan.h"
 #include "feature/archive/status_streams.h"
 #include "feature/inbox/status_inbox.h"
 #include "feature/jobs/status_jobs.h"
@@ -9,6 +10,7 @@
 #include "front/cli/operate/jobs.h"
 #include "front/cli/operate/schedules.h"
 #include "front/cli/output.h"
+#include "front/codes/codes.h"
 
 #include <inttypes.h>
 
@@ -27,6 +29,7 @@ static void print_problems(FILE *out, bool color,
         buffer_append_string(&line, color ? "\033[1;31mproblem:\033[0m "
                                           : "problem: ");
         output_safe(&line, text_of(report->problems[i]));
+        plan_append_code(&line, report->problem_codes[i]);
         fprintf(out, "%s\n", line.data);
     }
     buffer_free(&line);
@@ -40,6 +43,7 @@ static void print_notes(FILE *out, const struct status_report *report)
         buffer_clear(&line);
         buffer_append_string(&line, "note: ");
         output_safe(&line, text_of(report->notes[i]));
+        plan_append_code(&line, report->note_codes[i]);
         fprintf(out, "%s\n", line.data);
     }
     buffer_free(&line);
@@ -305,6 +309,18 @@ static void print_owners(FILE *out, bool color,
     output_table_end(&table, out);
 }
 
+static void print_reason(struct output_table *table, const char *reason)
+{
+    const struct code *code = codes_of_failure(text_of(reason));
+    struct buffer cell = BUFFER_EMPTY;
+
+    buffer_append_text(&cell, text_of(reason));
+    if (code != NULL)
+        buffer_printf(&cell, " [%s]", code->name);
+    output_cell(table, buffer_text(&cell));
+    buffer_free(&cell);
+}
+
 static void print_failed(FILE *out, bool color,
                          const struct status_consumer *consumer)
 {
@@ -325,7 +341,7 @@ static void print_failed(FILE *out, bool color,
         output_cell_string(&table, failed->type);
         output_cell_string(&table, failed->status);
         output_cell_int64(&table, failed->count);
-        output_cell_string(&table, failed->reason);
+        print_reason(&table, failed->reason);
     }
     output_table_end(&table, out);
     for (size_t i = 0; i < consumer->nundelivered; i++)
@@ -469,13 +485,17 @@ static void print_scripts(FILE *out, const struct status_report *report)
     }
 }
 
-void status_print(const struct status_report *report, bool alone, bool color,
-                  FILE *out)
+void status_print(const struct status_report *report, bool alone, bool hints,
+                  bool color, FILE *out)
 {
     const struct status_jobs *jobs = status_jobs_of(report);
 
     print_problems(out, color, report);
     print_notes(out, report);
+    if (hints && report->nproblems + report->nnotes > 0)
+        fprintf(out, CODES_HINT "\n",
+                report->nproblems > 0 ? report->problem_codes[0]
+                                      : report->note_codes[0]);
     if (report->nproblems + report->nnotes > 0)
         fputc('\n', out);
     if ((report->unread & UNREAD_TOPICS) == 0)

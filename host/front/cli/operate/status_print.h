@@ -13,7 +13,7 @@
  * `alone` means that one consumer was requested; its failed messages are
  * listed.
  */
-void status_print(const struct status_report *report, bool alone, bool color,
-                  FILE *out);
+void status_print(const struct status_report *report, bool alone, bool hints,
+                  bool color, FILE *out);
 
 #endif

@@ -1,0 +1,34 @@
+"""Writes the tables of codes.h, and the same for the web console: embed.py OUTPUT.c OUTPUT.json"""
+
+import json
+import pathlib
+import sys
+
+import code_source
+
+
+def members(code: code_source.Code) -> dict[str, str | None]:
+    start, reload = code.verdicts or (None, None)
+    return {"subject": code.subject, "start": start, "reload": reload, **code.fields}
+
+
+def literal(text: str | None) -> str:
+    # A question mark is escaped, so that two of them form no trigraph.
+    return "NULL" if text is None else json.dumps(text, ensure_ascii=False).replace("?", r"\?")
+
+
+def row(code: code_source.Code) -> str:
+    return "{" + ", ".join(f".{key} = {literal(text)}" for key, text in {"name": code.name, **members(code)}.items()) + "},\n"
+
+
+def main(c_file: str, json_file: str) -> None:
+    codes = code_source.read()
+    pathlib.Path(c_file).write_text(
+        '#include "front/codes/codes.h"\nconst struct code codes_all[] = {\n' + "".join(map(row, codes)) + "{.name = NULL}};\n"
+        + "const char *const codes_names[] = {\n" + "".join(f"{literal(code.name)},\n" for code in codes) + "NULL};\n",
+        encoding="utf-8")
+    pathlib.Path(json_file).write_text(json.dumps([{"code": code.name, **members(code)} for code in codes]), encoding="utf-8")
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
