@@ -26,7 +26,8 @@
 #include "engine/step/step.h"
 #include "store/source/source.h"
 
-/* Limits on the number and age of stored holes; see docs/guide/sources.md. */
+/* Limits on the number and age of stored holes; see
+ * docs/reference/rules/sources.md. */
 #define HOLES_MAX    10000
 #define HOLE_KEEP_US (24 * 3600 * CLOCK_SECOND)
 

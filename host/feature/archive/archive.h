@@ -1,7 +1,7 @@
 /*
  * Archive -- moves closed streams to a file and back; see
- * docs/operate/archiving.md. Every step can be repeated after a crash, and an
- * event is deleted only after its file is durable, verified and recorded.
+ * docs/reference/rules/data.md. Every step can be repeated after a crash, and
+ * an event is deleted only after its file is durable, verified and recorded.
  */
 #ifndef HOST_FEATURE_ARCHIVE_ARCHIVE_H
 #define HOST_FEATURE_ARCHIVE_ARCHIVE_H

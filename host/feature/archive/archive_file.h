@@ -1,6 +1,6 @@
 /*
- * Archive file -- writes and reads the format of docs/operate/archiving.md. It
- * knows no database, and holds one event at a time.
+ * Archive file -- writes and reads the format of docs/reference/rules/data.md.
+ * It knows no database, and holds one event at a time.
  */
 #ifndef HOST_FEATURE_ARCHIVE_ARCHIVE_FILE_H
 #define HOST_FEATURE_ARCHIVE_ARCHIVE_FILE_H

@@ -2,7 +2,8 @@
  * Source mark -- finds the position up to which a source has no row left to
  * commit. The mark never passes the highest committed position, because a crash
  * of the server can hand out a higher position a second time. A gap below that
- * position is final according to the source's rule: see docs/guide/sources.md.
+ * position is final according to the source's rule: see
+ * docs/reference/rules/sources.md.
  */
 #ifndef HOST_STORE_SOURCE_SOURCE_MARK_H
 #define HOST_STORE_SOURCE_SOURCE_MARK_H

@@ -1,4 +1,4 @@
-"""The model of archives (docs/operate/retention.md). `events` remains the history of a store that
+"""The model of archives (docs/reference/rules/data.md). `events` remains the history of a store that
 never archived, so each prediction is that store's result or a refusal."""
 
 import copy

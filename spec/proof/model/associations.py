@@ -1,4 +1,4 @@
-"""Sagas that events also find by associated values (docs/guide/sagas.md)."""
+"""Sagas that events also find by associated values (docs/reference/rules/sagas.md)."""
 
 import dataclasses
 

@@ -1,4 +1,4 @@
-"""Projections that read the topic of a keyed projection (docs/guide/joins.md).
+"""Projections that read the topic of a keyed projection (docs/reference/rules/projections.md).
 
 They may skip intermediate states, so the model derives their states from the source's last ones.
 """

@@ -1,4 +1,4 @@
-"""Deferred listeners (docs/guide/jobs.md, docs/guide/jobs.md and docs/guide/jobs.md)."""
+"""Deferred listeners (docs/reference/rules/jobs.md)."""
 
 import dataclasses
 import re

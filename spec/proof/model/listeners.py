@@ -1,4 +1,4 @@
-"""Listeners of topics (docs/guide/jobs.md)."""
+"""Listeners of topics (docs/reference/rules/jobs.md)."""
 
 import dataclasses
 

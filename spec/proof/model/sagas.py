@@ -1,4 +1,4 @@
-"""Sagas with deadlines and completion (docs/guide/sagas.md)."""
+"""Sagas with deadlines and completion (docs/reference/rules/sagas.md)."""
 
 import dataclasses
 from typing import Literal

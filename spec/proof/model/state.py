@@ -8,7 +8,7 @@ from wording import Words
 
 
 class Failure(Exception):
-    """A failed call, with its class from docs/guide/failures.md."""
+    """A failed call, with its class from docs/reference/codes.md."""
 
     def __init__(self, kind: str, *, permanent: bool = False, catchable: bool = False,
                  reason: str = "") -> None:

@@ -1,4 +1,4 @@
-"""Sagas with steps: replies, timeouts and compensations (docs/guide/saga-steps.md)."""
+"""Sagas with steps: replies, timeouts and compensations (docs/reference/rules/saga-steps.md)."""
 
 import dataclasses
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""The model of closed streams (docs/operate/retention.md). Each action returns its step for
+"""The model of closed streams (docs/reference/rules/data.md). Each action returns its step for
 streams_driver.lua and the result that the manual requires."""
 
 import dataclasses

@@ -1,4 +1,4 @@
---- The requests, keys and outcomes of handlers that call a service (docs/guide/http-calls.md).
+--- The requests, keys and outcomes of handlers that call a service (docs/reference/rules/http-calls.md).
 local kit = require "kit"
 
 kit.script [[

@@ -1,4 +1,5 @@
---- The typed events that commands and decisions return, on every path by which they run (docs/guide/aggregates.md).
+--- The typed events that commands and decisions return, on every path by which they run
+--- (docs/reference/command-emits.md).
 local moontide = require "moontide"
 local kit = require "kit"
 

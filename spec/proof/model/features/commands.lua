@@ -1,4 +1,4 @@
---- The outcomes of commands: events, metadata, repeats, failures and snapshots (docs/guide/aggregates.md).
+--- The outcomes of commands: events, metadata, repeats, failures and snapshots (docs/reference/rules/aggregates.md).
 local moontide = require "moontide"
 local fields = require "fields"
 local kit = require "kit"

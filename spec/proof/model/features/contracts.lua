@@ -1,4 +1,4 @@
---- `plan` names exactly the changed fields that a stored event might not match (docs/guide/event-types.md).
+--- `plan` names exactly the changed fields that a stored event might not match (docs/reference/rules/events.md).
 local kit = require "kit"
 
 -- Each type, and the other types that accept all of its values.

@@ -1,4 +1,4 @@
---- The options, ids and causes of published messages, replies and emitted events (docs/guide/outbox.md).
+--- The options, ids and causes of published messages, replies and emitted events (docs/reference/rules/messaging.md).
 local moontide = require "moontide"
 local kit = require "kit"
 

@@ -1,5 +1,5 @@
 --- New tables after a large backlog. On PostgreSQL they owe their field indexes, which changes no row. A run leaves
---- each table with the declared indexes, except those that the user has dropped (docs/guide/projections.md).
+--- each table with the declared indexes, except those that the user has dropped (docs/reference/rules/projections.md).
 local kit = require "kit"
 
 local FIELDS, OPTIONS = { "a", "b", "c" }, { "{}", "{}", "{ index = false }", "{ unique = true }" }

@@ -1,4 +1,4 @@
---- Conditions, orders and pages select the same read models as a search of the states (docs/guide/http.md).
+--- Conditions, orders and pages select the same read models as a search of the states (docs/reference/rules/http.md).
 local fields = require "fields"
 local kit = require "kit"
 

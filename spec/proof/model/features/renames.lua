@@ -1,4 +1,5 @@
---- Renamed consumers keep their failed work, delivery ids, requests and associations (docs/operate/troubleshooting.md).
+--- Renamed consumers keep their failed work, delivery ids, requests and associations
+--- (docs/reference/rules/deployments.md).
 local kit = require "kit"
 
 local SCRIPT = [[

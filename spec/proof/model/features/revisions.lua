@@ -1,4 +1,5 @@
---- Readers see upcast and split events, and wait for scripts that know a newer revision (docs/guide/event-types.md).
+--- Readers see upcast and split events, and wait for scripts that know a newer revision
+--- (docs/reference/rules/events.md).
 local kit = require "kit"
 
 local SCRIPT = [[

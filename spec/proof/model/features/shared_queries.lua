@@ -1,5 +1,5 @@
 --- Consumers that run queries may share a transaction. Each must see what it would see if all committed alone, in the
---- order of their declarations, and only its own failure may count against it (docs/operate/scaling.md).
+--- order of their declarations, and only its own failure may count against it (docs/reference/rules/hosts.md).
 local kit = require "kit"
 
 local KINDS = { "sql", "keyed", "listener", "saga" }

@@ -1,4 +1,4 @@
---- Another program's table with gaps, late and invalid rows, and restores (docs/guide/sources.md).
+--- Another program's table with gaps, late and invalid rows, and restores (docs/reference/rules/sources.md).
 local kit = require "kit"
 local spelling = require "spelling"
 

@@ -1,4 +1,5 @@
---- After a switch to `strict`, each spelling of a value finds the same tags, stream and saga (docs/reference/rules/events.md).
+--- After a switch to `strict`, each spelling of a value finds the same tags, stream and saga
+--- (docs/reference/rules/events.md).
 local moontide = require "moontide"
 local fields = require "fields"
 local kit = require "kit"

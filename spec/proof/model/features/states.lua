@@ -1,4 +1,4 @@
---- The states of a consumer, and what each operation does in them (docs/operate/troubleshooting.md).
+--- The states of a consumer, and what each operation does in them (docs/reference/rules/repairs.md).
 local kit = require "kit"
 
 local SCRIPT = [[

@@ -1,4 +1,5 @@
---- A decision sees exactly the matching events while tags are added, changed and pruned (docs/guide/decisions.md).
+--- A decision sees exactly the matching events while tags are added, changed and pruned
+--- (docs/reference/rules/decisions.md).
 local kit = require "kit"
 local spelling = require "spelling"
 

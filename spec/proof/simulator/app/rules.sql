@@ -251,7 +251,7 @@ CREATE TEMP VIEW "finally: a payment is voided unless its order is completed" AS
 SELECT n FROM events WHERE type = 'Paid' AND n IN (SELECT n FROM events WHERE type = 'Ordered')
 EXCEPT SELECT n FROM events WHERE type IN ('Reserved', 'Voided');
 
--- A new worker cannot always tell a lost schedule from a removed one; see docs/operate/backup.md.
+-- A new worker cannot always tell a lost schedule from a removed one; see docs/reference/rules/data.md.
 CREATE TEMP VIEW "finally: the schedule is registered" AS
 SELECT 'tick' WHERE NOT EXISTS (SELECT 1 FROM failovers, replaced_workers)
 EXCEPT SELECT schedule_name FROM moontide_schedules;
