@@ -195,6 +195,27 @@ static enum status supervise(struct supervisor_options *options,
     return status;
 }
 
+/* A worker cannot renew its leases while it runs a handler. */
+static void warn_of_short_lease(const struct settings *settings)
+{
+    const struct clock clock = {.offset_us = settings->clock_offset_us};
+    const struct log log = {.out = stderr,
+                            .level = settings->log_level,
+                            .format = settings->log_format,
+                            .clock = &clock};
+    char lease[CLOCK_DURATION_SIZE], limit[CLOCK_DURATION_SIZE];
+
+    if (settings->lease_duration_us >= 2 * settings->limit_time_us)
+        return;
+    clock_format_duration(settings->lease_duration_us, lease);
+    clock_format_duration(settings->limit_time_us, limit);
+    log_write(&log, LOG_WARN, NULL,
+              "lease.duration (%s) is less than twice limits.time (%s), so "
+              "another worker may take over the work of a slow handler; raise "
+              "lease.duration, or lower limits.time",
+              lease, limit);
+}
+
 static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
 {
     struct supervisor_options options = {.quiet = cli->quiet,
@@ -215,6 +236,7 @@ static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
     if (refused != NULL)
         return diag_set(diag, STATUS_USAGE, "--workers %d: %s", (int)workers,
                         refused);
+    warn_of_short_lease(options.settings);
     options.listen = cli_value(cli, "listen");
     if (options.listen == NULL && !cli_given(cli, "until-idle") &&
         options.settings->admin.listen[0] != '\0')
