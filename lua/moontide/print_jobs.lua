@@ -78,6 +78,10 @@ return {
   replay = function(out, result)
     local columns = { "event id", "type", "key", { "completed job", "id" } }
     if not out:dry_run(result, columns, "job", "queued") then out:say("%s queued", out:count(result.changed, "job")) end
+    if not result.cancelled then return end
+    local cancelled = out:count(result.cancelled, "cancelled job")
+    if out.argument "skip_cancelled" then return out:note("the replay leaves out %s", cancelled) end
+    out:note("the replay includes %s; --skip-cancelled leaves such jobs out", cancelled)
   end,
   pause = function(out) out:say("listener '%s' is paused", out.argument "listener") end,
   resume = function(out) out:say("listener '%s' is running", out.argument "listener") end,

@@ -7,9 +7,11 @@
 #include "feature/jobs/job_past.h"
 #include "feature/jobs/job_throttle.h"
 #include "feature/jobs/job_upkeep.h"
+#include "model/typed/job_cancelled.h"
 #include "model/typed/job_detail.h"
 #include "model/typed/job_unique.h"
 #include "sql_statements.h"
+#include "store/schema/state_table.h"
 #include "store/topic/notify.h"
 
 #include <inttypes.h>
@@ -193,8 +195,9 @@ struct replay {
     struct typed_env env;
     struct job_operation *op;
     const struct job_replay *how;
-    struct job_past past; /* only for `missing` */
+    struct job_past past;
     struct jobs added, again;
+    int64_t cancelled; /* in the current transaction */
 };
 
 /* The events of one type. All types are read together, to keep the order of
@@ -268,22 +271,44 @@ static const struct job *job_of(const struct jobs *jobs,
     return place != MAP_ABSENT ? &jobs->items[place] : NULL;
 }
 
+/* Sets *own to the listener's cancelled job for each event of the page. The
+ * other events have no `listener`. */
+static enum status read_cancelled(const struct replay *r,
+                                  const struct stream *s,
+                                  struct job_cancelled **own, struct diag *diag)
+{
+    struct job_cancelled *all = NULL;
+    size_t count;
+    enum status status = job_cancelled_list(&r->env, s->type, &s->page, &all,
+                                            &count, diag);
+
+    *own = arena_alloc_zero(r->env.arena, s->page.count * sizeof(**own));
+    for (size_t i = 0; i < count; i++)
+        if (job_past_has_name(&r->past, all[i].listener))
+            (*own)[all[i].event] = all[i];
+    return status;
+}
+
 static enum status plan_jobs(struct replay *r, const struct stream *s,
                              struct diag *diag)
 {
     struct jobs known = {.count = 0};
+    struct job_cancelled *cancelled = NULL;
     struct map own = MAP_EMPTY, strangers = MAP_EMPTY;
     enum status status = job_store_read(
         &r->env, SQL(JOB_BY_EVENTS, db_texts(s->page.ids, s->page.count)),
         &known, diag);
     bool added;
 
+    if (status == STATUS_OK)
+        status = read_cancelled(r, s, &cancelled, diag);
     for (size_t i = 0; i < known.count; i++) {
         const struct job *job = &known.items[i];
         const struct declaration *d = job_listener_named(r->env.types,
                                                          job->listener);
         const bool is_own = d == r->how->listener ||
-                            job_past_has_name(&r->past, job->listener);
+                            (r->how->missing &&
+                             job_past_has_name(&r->past, job->listener));
 
         if (strcmp(job->type, s->type->name) == 0 && (is_own || d == NULL))
             map_put(is_own ? &own : &strangers, uuid_bytes(&job->event_id),
@@ -292,8 +317,12 @@ static enum status plan_jobs(struct replay *r, const struct stream *s,
     for (size_t i = 0; status == STATUS_OK && i < s->page.count; i++) {
         const struct typed_entry *event = &s->page.entries[i];
         const struct job *job = job_of(&known, &own, event);
+        const bool is_cancelled = job == NULL && cancelled[i].listener != NULL;
 
         if (!is_wanted(&r->op->filter, event, s->page.ids[i]))
+            continue;
+        r->cancelled += is_cancelled;
+        if (is_cancelled && r->how->skips_cancelled)
             continue;
         if (r->how->missing && r->op->filter.search.until == 0 &&
             (job == NULL || r->past.reused))
@@ -301,6 +330,8 @@ static enum status plan_jobs(struct replay *r, const struct stream *s,
                                    diag);
         if (status == STATUS_OK)
             plan_job(r, s->type, event, job);
+        if (is_cancelled && writes(r->op, status))
+            status = job_cancelled_forget(&r->env, &cancelled[i], diag);
     }
     map_free(&own);
     map_free(&strangers);
@@ -351,6 +382,7 @@ static enum status replay_page(struct replay *r, struct stream *streams,
 
     arena_reset(r->env.arena);
     r->added = r->again = (struct jobs){.count = 0};
+    r->cancelled = 0;
     if (writes(r->op, status))
         status = job_store_lock(&r->env, r->how->listener->name, &unused, diag);
     if (status == STATUS_OK)
@@ -359,7 +391,33 @@ static enum status replay_page(struct replay *r, struct stream *streams,
         status = job_store_write(&r->env, JOB_INSERT, &r->added, diag);
     if (writes(r->op, status))
         status = job_store_write(&r->env, JOB_UPDATE_IF_SAME, &r->again, diag);
-    return end(&r->env, r->op, status, r->added.count + r->again.count, diag);
+    status = end(&r->env, r->op, status, r->added.count + r->again.count, diag);
+    if (status == STATUS_OK)
+        r->op->cancelled += r->cancelled;
+    return status;
+}
+
+/* A dry run has not prepared the tables, and needs only to read them. */
+static enum status open_cancelled(struct replay *r,
+                                  struct job_routes_access *access,
+                                  struct diag *diag)
+{
+    struct state_table state;
+    enum status status = state_table_open(&state, r->env.db, r->env.names,
+                                          diag);
+
+    access->usable = r->op->selection.dry_run ? state.readable : state.writable;
+    r->env.routes = access;
+    if (status != STATUS_OK || !r->how->skips_cancelled)
+        return status;
+    r->op->cancelled = 0; /* a repeated call finds the skipped jobs again */
+    if (access->usable)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_REFUSED,
+                    "--skip-cancelled needs table %s, which records cancelled "
+                    "jobs; run `moontide schema upgrade`, and grant SELECT, "
+                    "INSERT, UPDATE and DELETE on it",
+                    r->env.names->table[TABLE_STATE]);
 }
 
 enum status job_operate_replay(const struct typed_env *env,
@@ -370,8 +428,9 @@ enum status job_operate_replay(const struct typed_env *env,
     struct stream *streams = arena_alloc(env->arena,
                                          listener->ntypes * sizeof(*streams));
     struct replay r = {.env = *env, .op = op, .how = how};
+    struct job_routes_access access = {.usable = false};
     struct arena arena = ARENA_EMPTY;
-    enum status status = STATUS_OK;
+    enum status status;
     size_t count = 0;
     bool more = true;
 
@@ -390,7 +449,8 @@ enum status job_operate_replay(const struct typed_env *env,
                         "listener '%s' handles no %sevent type with recorded = "
                         "true, so there is nothing to replay",
                         listener->name, op->filter.type != NULL ? "such " : "");
-    if (how->missing)
+    status = open_cancelled(&r, &access, diag);
+    if (status == STATUS_OK)
         status = job_past_read(env, listener->name, &r.past, diag);
     r.env.arena = &arena;
     while (status == STATUS_OK && more)

@@ -15,10 +15,11 @@ struct job_operation {
     struct row_selection selection; /* a dry run reports each struct job */
     /* May be NULL; once the flag is set, the operation returns STOPPED. */
     const volatile sig_atomic_t *stop;
-    int64_t now;     /* from job_store_now */
-    int64_t changed; /* output: the number of changes */
-    int64_t kept;    /* output: the calls that a deletion has left out */
-    bool done;       /* the selection has no more jobs */
+    int64_t now;       /* from job_store_now */
+    int64_t changed;   /* output: the number of changes */
+    int64_t kept;      /* output: the calls that a deletion has left out */
+    int64_t cancelled; /* output: the cancelled jobs that a replay has found */
+    bool done;         /* the selection has no more jobs */
 };
 
 /** CONFLICT: a worker changed a job meanwhile; call again to continue. */
@@ -37,7 +38,8 @@ enum status job_operate_pause(const struct typed_env *env,
 
 struct job_replay {
     const struct declaration *listener;
-    bool missing; /* completed jobs do not run again */
+    bool missing;         /* completed jobs do not run again */
+    bool skips_cancelled; /* see model/typed/job_cancelled.h */
     /* The completed jobs of older events may have been deleted; 0: none. */
     int64_t kept_since;
 };
@@ -47,7 +49,8 @@ struct job_replay {
  * unfinished one. Uses the filter's type, key, event and times. A dry run
  * reports a job that does not exist yet with the status JOB_PENDING. USAGE if
  * the listener does not handle the type. REFUSED, before any change, if an
- * event before `kept_since` has no job.
+ * event before `kept_since` has no job, or if cancelled jobs should be
+ * skipped and their table cannot be used.
  */
 enum status job_operate_replay(const struct typed_env *env,
                                struct job_operation *op,

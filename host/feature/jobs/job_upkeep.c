@@ -4,6 +4,7 @@
 #include "base/sizes.h"
 #include "feature/jobs/job_order.h"
 #include "feature/jobs/job_past.h"
+#include "model/typed/job_cancelled.h"
 #include "model/typed/job_unique.h"
 #include "sql_statements.h"
 
@@ -140,6 +141,8 @@ enum status job_upkeep_expire_events(const struct typed_env *env,
 {
     enum status status = typed_store_page(env, type, until, cursor, diag);
     bool full = cursor->count == SIZE(TYPED_PAGE_ROWS);
+    struct job_cancelled *cancelled = NULL;
+    size_t count = 0;
 
     if (!full)
         cursor->after = (struct typed_entry){.stored_at = 0};
@@ -148,6 +151,11 @@ enum status job_upkeep_expire_events(const struct typed_env *env,
     status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = drop_needed(env, cursor, diag);
+    if (status == STATUS_OK)
+        status = job_cancelled_list(env, type, cursor, &cancelled, &count,
+                                    diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        status = job_cancelled_forget(env, &cancelled[i], diag);
     if (status == STATUS_OK)
         status = typed_store_delete(env, type, cursor->ids, cursor->count,
                                     diag);

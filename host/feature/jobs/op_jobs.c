@@ -79,6 +79,9 @@ static const struct op_param replay_params[] = {
     {.name = "missing",
      .type = OP_FLAG,
      .doc = "replay: only events without a job; completed jobs do not repeat"},
+    {.name = "skip_cancelled",
+     .type = OP_FLAG,
+     .doc = "replay: leave out jobs that were cancelled, replaced or dropped"},
     OP_PARAM_DRY_RUN,
     {.name = NULL},
 };
@@ -243,6 +246,21 @@ static void history_members(struct result *r, const void *value)
 
     result_list(r, "events", &event_type, history->events, history->count);
     result_bool(r, "more", history->more);
+}
+
+struct replay_counts {
+    int64_t changed; /* first, so that op_changed describes it too */
+    int64_t cancelled;
+};
+
+static void replay_members(struct result *r, const void *value)
+{
+    const struct replay_counts *counts = value;
+
+    op_changed.members(r, counts);
+    /* Released specs may compare the whole result. */
+    if (result_if(r, counts->cancelled > 0))
+        result_integer(r, "cancelled?", counts->cancelled);
 }
 
 static void checked_members(struct result *r, const void *count)
@@ -453,7 +471,9 @@ static enum status change_jobs(struct op_call *call, struct job_change *c,
                   "kept %lld job%s, because sagas await those calls; see "
                   "`moontide sagas cancel` and `moontide sagas confirm`",
                   (long long)c->op.kept, c->op.kept == 1 ? "" : "s");
-    *(int64_t *)op_data(call, sizeof(int64_t)) = c->op.changed;
+    *(struct replay_counts *)op_data(
+        call, sizeof(struct replay_counts)) = (struct replay_counts){
+        c->op.changed, c->op.cancelled};
     return status;
 }
 
@@ -501,7 +521,8 @@ static enum status run_replay(struct op_call *call, struct diag *diag)
         .replay = {.listener = job_listener_named(
                        script_event_types(app->script),
                        op_text(call, "listener")),
-                   .missing = op_flag(call, "missing")},
+                   .missing = op_flag(call, "missing"),
+                   .skips_cancelled = op_flag(call, "skip_cancelled")},
     };
     bool has_jobs = true;
     enum status status;
@@ -518,7 +539,7 @@ static enum status run_replay(struct op_call *call, struct diag *diag)
                  : typed_events_prepare(app, app->script, diag);
     if (status != STATUS_OK || has_jobs)
         return status == STATUS_OK ? change_jobs(call, &c, diag) : status;
-    op_data(call, sizeof(int64_t));
+    op_data(call, sizeof(struct replay_counts));
     return op_select(call, &replayed_type, diag);
 }
 
@@ -615,7 +636,7 @@ const struct op op_jobs[] = {
      .needs = OP_WRITES | OP_SCRIPTS | OP_STOPPABLE,
      .check = op_search_check,
      .run = run_replay,
-     .result = &op_changed},
+     .result = RESULT_OF(struct replay_counts, replay_members)},
     {.name = "jobs.check",
      .doc = "Read every waiting job with the current declarations",
      .params = op_no_params,

@@ -1,6 +1,7 @@
 #include "model/typed/job_unique.h"
 
 #include "base/map.h"
+#include "model/typed/job_cancelled.h"
 #include "model/typed/job_detail.h"
 #include "sql_statements.h"
 
@@ -279,7 +280,7 @@ static void move_waiting(const struct typed_env *env,
     for (size_t i = 0; i < from->count; i++) {
         if (!waits_for(env, list, &from->items[i], listener))
             from->items[kept++] = from->items[i];
-        else if (to != NULL)
+        else
             job_add(to, &from->items[i], env->arena);
     }
     from->count = kept;
@@ -289,7 +290,7 @@ static void drop(const struct typed_env *env, struct job_uniques *uniques,
                  struct unique_list *list, const struct declaration *listener)
 {
     move_waiting(env, list, &list->stored, listener, &uniques->dropped);
-    move_waiting(env, list, &list->added, listener, NULL);
+    move_waiting(env, list, &list->added, listener, &uniques->omitted);
 }
 
 void job_unique_add(const struct typed_env *env, struct job_uniques *uniques,
@@ -303,6 +304,8 @@ void job_unique_add(const struct typed_env *env, struct job_uniques *uniques,
     if (!has_waiting(env, list, &list->stored, listener) &&
         !has_waiting(env, list, &list->added, listener))
         job_add(&list->added, job, env->arena);
+    else
+        job_add(&uniques->omitted, job, env->arena);
 }
 
 void job_unique_cancel(const struct typed_env *env, struct job_uniques *uniques,
@@ -416,6 +419,10 @@ enum status job_unique_close(const struct typed_env *env,
     status = delete_rows(env, &uniques->dropped, diag);
     if (status == STATUS_OK)
         status = job_store_pass_keys(env, &holders, diag);
+    if (status == STATUS_OK)
+        status = job_cancelled_record(env, &uniques->dropped, diag);
+    if (status == STATUS_OK)
+        status = job_cancelled_record(env, &uniques->omitted, diag);
     return status == STATUS_OK ? write_lists(env, uniques, diag) : status;
 }
 

@@ -18,6 +18,7 @@ struct job_uniques {
     struct unique_list *lists; /* one per text */
     size_t count;
     struct jobs dropped; /* the stored jobs to delete */
+    struct jobs omitted; /* the new jobs that are not inserted */
 };
 
 /** Adds a text to those that job_unique_open will open. An absent text is

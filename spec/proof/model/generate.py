@@ -245,7 +245,7 @@ class Generator:
             batch=self.pick(None, None, 1, 3), has_hook=self.chance(0.3))
         self.add(listener, ["retry", "retry", "delete", "pause", "resume", "resume"])
         for time in self.times(0, 3):
-            self.operate(time, ["replay missing"])
+            self.operate(time, ["replay missing", "replay uncancelled"])
         for time in self.times(3, 12):
             self.actions.append(EmitJob(
                 time, listener.name, self.pick(0, 1, 2), self.pick(*self.values),

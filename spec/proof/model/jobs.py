@@ -61,6 +61,8 @@ class Options:
         if not any(waits_with(job, self.unique) for job in data.jobs):
             due = now + self.after
             data.jobs.append(Job(message, due, due, self.priority, self.unique, event=event))
+        else:
+            data.cancelled.add(event)
 
 
 def waits_with(job: Job, unique: int | None) -> bool:
@@ -68,6 +70,7 @@ def waits_with(job: Job, unique: int | None) -> bool:
 
 
 def cancel(data: Data, unique: int | None) -> None:
+    data.cancelled |= {job.event for job in data.jobs if waits_with(job, unique)}
     data.jobs = [job for job in data.jobs if not waits_with(job, unique)]
 
 
@@ -271,18 +274,23 @@ class JobModel(Model):
                 jobs[index] = jobs[index]._replace(status="pending", attempts=0,
                                                    due=self.world.now, renewed=self.world.now)
             return self.request("call", "jobs.retry", filters)
-        if action == "replay missing" and key in self.data:
-            return self.replay_missing(self.data[key], filters)
+        if action in ("replay missing", "replay uncancelled") and key in self.data:
+            return self.replay_missing(self.data[key], filters, action == "replay uncancelled")
         return []
 
-    def replay_missing(self, data: Data, filters: dict[str, str]) -> list[Step]:
+    def replay_missing(self, data: Data, filters: dict[str, str], skips: bool) -> list[Step]:
         """Only a key at rest: the time at which a request's event is stored is not defined."""
         if self.has_requested or any(job.status != "done" for job in data.jobs):
             return []
         known, now = {job.event for job in data.jobs}, self.world.now
+        if skips:
+            known |= data.cancelled
+        else:
+            data.cancelled = set()
         data.jobs += [job._replace(due=now, renewed=now) for job in data.recorded
                       if job.event not in known]
-        return self.request("call", "jobs.replay", dict(filters, missing=True))
+        return self.request("call", "jobs.replay",
+                            dict(filters, missing=True, skip_cancelled=skips))
 
     def predict(self, facts: Facts) -> None:
         super().predict(facts)

@@ -82,6 +82,7 @@ class Data:
     alias_changes: list[tuple[str, bool]] = dataclasses.field(default_factory=list)
     jobs: list[Job] = dataclasses.field(default_factory=list)
     recorded: list[Job] = dataclasses.field(default_factory=list)  # a new job for each typed event
+    cancelled: set[int] = dataclasses.field(default_factory=set)  # the events of cancelled jobs
 
     def copy(self) -> "Data":
         """The members hold only values that are never changed in place."""
