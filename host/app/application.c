@@ -14,6 +14,8 @@
 #include "app/call_connection.h"
 #include "app/config/config_change.h"
 #include "app/first_names.h"
+#include "app/moved.h"
+#include "app/optional_tables.h"
 #include "app/table_sources.h"
 #include "base/backoff.h"
 #include "base/log_limit.h"
@@ -189,7 +191,8 @@ static enum status read_installation(struct application *app, struct diag *diag)
     if (status == STATUS_OK)
         status = installation_read(&app->installation, &state, diag);
     db_rollback(app->db);
-    app->rollout.may_check = status == STATUS_OK && state.readable;
+    app->reads_state = status == STATUS_OK && state.readable;
+    app->rollout.may_check = app->reads_state;
     rollout_apply(app);
     return status;
 }
@@ -274,6 +277,7 @@ static enum status open_database(struct application *app, unsigned needs,
 {
     const struct settings *settings = app->settings;
     bool creates = (needs & APPLICATION_DATABASE) != 0;
+    bool writes = creates || (needs & APPLICATION_ROWS) != 0;
     struct schema_options schema = schema_of(settings);
     enum status status;
 
@@ -291,8 +295,11 @@ static enum status open_database(struct application *app, unsigned needs,
                      : schema_verify(app->db, &schema, diag);
     if (status == STATUS_OK && creates)
         status = routines_prepare(app->db, &schema, &app->log, diag);
-    return status == STATUS_OK ? application_attach(app, app->db, diag)
-                               : status;
+    if (status == STATUS_OK && writes)
+        status = optional_tables_safeguard(app, settings->schema_create, diag);
+    if (status == STATUS_OK)
+        status = application_attach(app, app->db, diag);
+    return status == STATUS_OK && writes ? moved_check(app, diag) : status;
 }
 
 /* An application that only appends events needs no scripts folder. */

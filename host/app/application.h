@@ -61,6 +61,7 @@ struct application {
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     struct typed_names typed_names;
+    bool reads_state;        /* MOONTIDE_STATE is readable */
     bool tables_surveyed;    /* see optional_tables_survey */
     bool has_failure_traces; /* their optional table is usable */
     bool has_saga_rounds;    /* likewise */

@@ -27,6 +27,22 @@ static enum status prepare(struct application *app, table_bits tables,
     return keys_require(app->db, schema.names, tables, NULL, diag);
 }
 
+static enum status blame_setting(enum status status, struct diag *diag)
+{
+    return status == STATUS_CONFIG || status == STATUS_REFUSED
+               ? diag_wrap(diag, "schema.require_safeguards")
+               : status;
+}
+
+enum status optional_tables_safeguard(struct application *app, bool create,
+                                      struct diag *diag)
+{
+    if (!app->settings->require_safeguards)
+        return STATUS_OK;
+    return blame_setting(prepare(app, OPTIONAL_TABLES_SAFEGUARDS, create, diag),
+                         diag);
+}
+
 enum status optional_tables_check(struct application *app, table_bits tables,
                                   struct diag *diag)
 {
@@ -70,6 +86,9 @@ enum status optional_tables_try(struct application *app, table_bits tables,
     /* After a failed reload, the running scripts must keep using the tables. */
     if (backoff_helps(status))
         return status;
+    if (status != STATUS_OK && app->settings->require_safeguards &&
+        (tables & OPTIONAL_TABLES_SAFEGUARDS) != 0)
+        return blame_setting(status, diag);
     *usable = status == STATUS_OK;
     return STATUS_OK;
 }

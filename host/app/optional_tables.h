@@ -6,6 +6,17 @@
 
 #include "app/application.h"
 
+/** Without one of these tables, a safeguard is off. */
+#define OPTIONAL_TABLES_SAFEGUARDS                                             \
+    (TABLE_BIT(TABLE_STATE) | TABLE_BIT(TABLE_CALL_KEYS) |                     \
+     TABLE_BIT(TABLE_INBOX_SOURCES) | TABLE_BIT(TABLE_INBOX_MARKS) |           \
+     TABLE_BIT(TABLE_EVENT_CONTRACTS) | TABLE_BIT(TABLE_SAGA_ROUNDS))
+
+/** Under schema.require_safeguards, checks that those tables exist, and creates
+ * the missing ones if `create` is set. CONFIG: one is missing. */
+enum status optional_tables_safeguard(struct application *app, bool create,
+                                      struct diag *diag) MUST_CHECK;
+
 /**
  * Creates the missing `tables` (TABLE_BIT of each) and checks their columns and
  * the privileges to read and write them. Call it on start and reload, outside a
@@ -16,7 +27,8 @@ enum status optional_tables_require(struct application *app, table_bits tables,
                                     struct diag *diag) MUST_CHECK;
 
 /** Like optional_tables_require, for tables that the application can do
- * without. Sets *usable, and fails only if the database is unavailable. */
+ * without. Sets *usable, and fails only if the database is unavailable, or
+ * under schema.require_safeguards. */
 enum status optional_tables_try(struct application *app, table_bits tables,
                                 bool *usable, struct diag *diag) MUST_CHECK;
 

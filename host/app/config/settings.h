@@ -72,6 +72,7 @@ struct settings {
     int64_t tombstones_us;
     char *installation;
     bool schema_create;
+    bool require_safeguards;
     bool copying;  /* `moontide copy` sets it for its target */
     bool isolated; /* `moontide dev` sets it: reach no other machine */
     struct names names;

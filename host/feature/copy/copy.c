@@ -1,6 +1,7 @@
 #include "feature/copy/copy.h"
 
 #include "app/deploy/apply/deploy_tables.h"
+#include "app/moved.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/running_hosts.h"
 #include "driver/db/url.h"
@@ -212,6 +213,7 @@ static enum status compare(struct copy *c, struct db *db, struct diag *diag)
         if (status == STATUS_OK)
             status = copy_table_sum(&item->table, COPY_TO, &stored, diag);
         if (!copy_rest_changes(item->like) &&
+            !(c->marked && item->like == TABLE_STATE) &&
             !is_same(item->table.sum, stored)) {
             c->repeated = false;
             break;
@@ -337,10 +339,26 @@ static enum status try_values(struct copy *c, struct diag *diag)
     return status;
 }
 
+/* A trial finds a source that cannot be marked before anything is copied. */
+static enum status mark_source(struct copy *c, bool trial, struct diag *diag)
+{
+    if (!c->marks || c->marked)
+        return STATUS_OK;
+    if (moved_set(c->from, c->to->settings->database, trial, diag) != STATUS_OK)
+        return diag_wrap(diag, "%s",
+                         trial ? "--mark-source cannot write to the source"
+                               : "the copy is complete, but the source has no "
+                                 "mark, so run the command again");
+    c->marked = !trial;
+    /* A host that started just before the mark has not seen it. */
+    return trial ? STATUS_OK : check_stopped(c, diag);
+}
+
 static enum status run(struct copy *c, struct db *db, struct diag *diag)
 {
     enum target target = TARGET_EMPTY;
     const char *used = NULL;
+    struct diag other;
     enum status status = db != NULL
                              ? copy_plan_read(&c->plan, COPY_TO, db, diag)
                              : STATUS_OK;
@@ -352,6 +370,18 @@ static enum status run(struct copy *c, struct db *db, struct diag *diag)
         status = inspect_source(c, diag);
     if (status == STATUS_OK && db != NULL)
         status = inspect_target(c, db, &target, &used, diag);
+    if (status == STATUS_OK) {
+        status = moved_check(c->from, diag);
+        c->marked = status == STATUS_REFUSED;
+    }
+    /* A second copy of a moved database would repeat the first one's work. */
+    if (c->marked)
+        return target == TARGET_USED && compare(c, db, &other) == STATUS_OK &&
+                       c->repeated
+                   ? STATUS_OK
+                   : status;
+    if (status == STATUS_OK)
+        status = mark_source(c, true, diag);
     if (status == STATUS_OK && target == TARGET_USED) {
         if (compare(c, db, diag) == STATUS_OK && c->repeated)
             return STATUS_OK;
@@ -431,6 +461,8 @@ enum status copy_run(struct copy *c, struct diag *diag)
     db_deadline(c->from->db, deadline);
     if (status == STATUS_OK)
         status = run(c, db, diag);
+    if (status == STATUS_OK && !c->dry_run)
+        status = mark_source(c, false, diag);
     db_close(db);
     return status;
 }

@@ -15,14 +15,16 @@ struct copy {
     bool dry_run;
     bool leaves; /* it may leave tables and columns behind */
     bool rounds; /* it may round values as the target does */
+    bool marks;  /* it marks the source as moved; see app/moved.h */
     struct copy_progress progress;
     /* Results. The caller frees the plan, also after a failure. */
     struct copy_plan plan;
     bool repeated; /* the target already was this copy */
+    bool marked;   /* the source has the mark */
 };
 
-/** REFUSED if a host runs, the target is not empty or the source has changed.
- * INVALID names a row that does not fit. */
+/** REFUSED if a host runs, the target is not empty, or the source has changed
+ * or has moved elsewhere. INVALID names a row that does not fit. */
 enum status copy_run(struct copy *copy, struct diag *diag) MUST_CHECK;
 
 #endif

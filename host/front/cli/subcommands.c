@@ -47,6 +47,9 @@ static const struct cli_option copy_options[] = {
     {.name = "leave-behind",
      .doc = "allow tables and columns that the target lacks"},
     {.name = "round", .doc = "round values as the target's columns require"},
+    {.name = "mark-source",
+     .doc = "mark the source as moved, so that hosts and writers refuse it"},
+    {.name = "unmark", .doc = "remove that mark instead of copying"},
     {.name = NULL},
 };
 
@@ -445,7 +448,8 @@ const struct cli_subcommand cli_subcommands[] = {
      .details = "Copies Moontide's tables and those of the scripts, with all "
                 "positions and ids, and verifies them. No host starts on an "
                 "unfinished copy; run the command again to finish it. "
-                "Afterwards, never run a host on the source.",
+                "Afterwards, never run a host on the source; --mark-source "
+                "prevents that.",
      .options = copy_options,
      .run = cli_copy},
     {.name = "archive",

@@ -134,6 +134,32 @@ dialect.servers(function(database)
       assert.equal(0, app:count "MOONTIDE_SAGA_ROUNDS")
     end)
 
+    it("needs the privileges of the safeguards in use under schema.require_safeguards", function()
+      create(JOBS, "")
+      grant_missing()
+      app:configure "schema = { create = false, require_safeguards = true }"
+      assert.matches("GRANT SELECT ON [^;]*moontide_call_keys", (grant_missing():gsub("MOONTIDE[%u_]+", string.lower)))
+      local function emit(code) return app:expect(code, "emit", "--database", url,
+        { stdin = '{"type":"Due","payload":{"n":1}}' }).err end
+      app:ok("run", "--until-idle", "--database", url)
+      emit(0)
+      revoke("UPDATE", "MOONTIDE_STATE")
+      assert.matches("moontide_state", app:fails(3, "run", "--until-idle", "--database", url):lower())
+      assert.matches("schema.require_safeguards.*moontide_state", emit(3):lower())
+      app:configure "schema = { create = false }"
+      app:ok("run", "--until-idle", "--database", url)
+      emit(0)
+    end)
+
+    it("copies nothing with --mark-source if it may only read the table of the mark", function()
+      create(JOBS, "")
+      grant_missing()
+      app.db:execute("GRANT SELECT ON MOONTIDE_REBUILDS TO " .. who)
+      revoke("INSERT, UPDATE, DELETE", "MOONTIDE_STATE")
+      assert.matches("cannot write to the source.*MOONTIDE_STATE",
+        app:fails(78, "copy", "--database", url, "--to", "sqlite:copy.db", "--mark-source"))
+    end)
+
     it("needs no privilege on the rounds for steps without calls", function()
       create([[m.publisher "out" { to = "stdout:" }, m.event_type "thing.Happened" {
           personal = { subject = "who", erase = { name = "-" } } },

@@ -345,6 +345,76 @@ dialect.each(function(database)
     end)
   end)
 
+  describe("--mark-source", function()
+    local MARKS = "MOONTIDE_STATE WHERE kind = 'moved'"
+    local MOVED = "this database was moved to sqlite:[^ ]+ at %d+%-.*copy %-%-unmark"
+
+    it("keeps hosts and writers from the source, but not from the copy, until --unmark", function()
+      start(database)
+      local target, before = empty(dialect.sqlite()), view()
+      assert.is_true(app:json("copy", "--to", target.url, "--mark-source").marked)
+      assert.matches(MOVED, app:fails(3, "run", "--until-idle"))
+      assert.matches(MOVED, app:refuses({ { type = "Placed" } }, 3))
+      assert.matches(MOVED, app:fails(3, "pause", "bonus"))
+      assert.matches(MOVED, app:expect(3, "plan", "--json").out)
+      assert.same(before, view())
+      app:ok("run", "--until-idle", "--database", target.url)
+      assert.matches("takes no other option", app:fails(64, "copy", "--unmark", "--to", target.url))
+      assert.same({ 1, 0 }, { app:json("copy", "--unmark").changed, app:json("copy", "--unmark").changed })
+      app:ok("run", "--until-idle")
+    end)
+
+    it("keeps a host with workers and a server from starting #wide", function()
+      start(database)
+      app:ok("copy", "--to", empty(dialect.sqlite()).url, "--mark-source")
+      local result = app:start("run", "--listen", "unix:" .. app:file "http.sock"):wait(60)
+      assert.equal(3, result.code)
+      assert.matches(MOVED, result.err)
+    end)
+
+    it("marks nothing in a dry run, in a failed copy or without the option, and can follow a copy", function()
+      start(database)
+      local target, used = empty(dialect.sqlite()), empty(dialect.sqlite())
+      app:append({ { type = "Placed" } }, "--database", used.url)
+      assert.matches("is not empty", app:fails(3, "copy", "--to", used.url, "--mark-source"))
+      assert.is_false(app:json("copy", "--to", target.url, "--mark-source", "--dry-run").marked)
+      assert.matches("--mark-source", app:expect(0, "copy", "--to", target.url).err, 1, true)
+      assert.equal(0, app:count(MARKS))
+      for _ = 1, 2 do
+        local result = app:json("copy", "--to", target.url, "--mark-source")
+        assert.same({ true, true, 1 }, { result.repeated, result.marked, app:count(MARKS) })
+      end
+    end)
+
+    it("allows no second copy of the source, but a copy of the copy", function()
+      start(database)
+      local target, other = empty(dialect.sqlite()), empty(database)
+      app:ok("copy", "--to", target.url, "--mark-source")
+      assert.matches(MOVED, app:fails(3, "copy", "--to", other.url))
+      app:ok("copy", "--database", target.url, "--to", other.url, "--mark-source")
+      app:ok("run", "--until-idle", "--database", other.url)
+    end)
+
+    it("fails before it copies, if the source cannot take the mark", function()
+      start(database)
+      local target = empty(dialect.sqlite())
+      app.db:execute "DROP TABLE MOONTIDE_STATE"
+      assert.matches("cannot write to the source.*MOONTIDE_STATE.*schema upgrade",
+        app:fails(78, "copy", "--to", target.url, "--mark-source"))
+      assert.same({}, target:tables())
+      app:ok("copy", "--to", target.url)
+    end)
+
+    if database.name == "postgres" then
+      it("stores no password", function()
+        start(dialect.sqlite())
+        local url = empty(database).url
+        app:ok("copy", "--mark-source", "--to", url:find "//[^/@]*:[^/@]*@" and url or url:gsub("@", ":pa55@", 1), "-q")
+        assert.matches("//[^/@]*:%*%*%*@", app.db:value("SELECT value FROM " .. MARKS))
+      end)
+    end
+  end)
+
   describe("an export", function()
     it("names the work that it leaves, and its import names the consumers that would act again", function()
       start(database)

@@ -39,6 +39,7 @@ local REFUSED = {
   { "jit", "1", "true or false" },
   { "grants", '"os"', "a list of names" },
   { "schema.create", "0", "true or false" },
+  { "schema.require_safeguards", '"yes"', "true or false" },
   { "admin.listen", "7780", "127.0.0.1:7780" },
   { "schema.prefix", "1", "letters, digits and underscores" },
   { "stop_timeout", '"-1s"', "a duration" },

@@ -1,6 +1,7 @@
 #include "app/deploy/plan/needed_rights.h"
 
 #include "app/deploy/plan/closing.h"
+#include "app/optional_tables.h"
 #include "app/publisher_use.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/tagging.h"
@@ -54,6 +55,7 @@ enum need {
 #define REVISIONS  (UINT64_C(1) << 31) /* of a saga's state */
 #define STEPS      (UINT64_C(1) << 32)
 #define STEP_CALLS (UINT64_C(1) << 33)
+#define SAFEGUARDS (UINT64_C(1) << 34) /* schema.require_safeguards */
 
 /* Every host also reads all core tables. */
 static const struct {
@@ -229,6 +231,7 @@ static uint64_t features_of(const struct application *app,
            when(script_inboxes(script)->count > 0, INBOXES | APPENDS) |
            when(script_schedules(script)->count > 0, SCHEDULES | APPENDS) |
            when(script_sources(script)->count > 0, SOURCES) |
+           when(settings->require_safeguards, SAFEGUARDS) |
            when(settings->http_allow != NULL && settings->http_allow[0] != NULL,
                 CALLS) |
            when(settings->retention.max_age_us > 0 ||
@@ -247,9 +250,16 @@ static unsigned listed(enum table_id id, uint64_t features, bool required)
     return rights;
 }
 
+static bool is_safeguard(enum table_id id, uint64_t features)
+{
+    return (features & SAFEGUARDS) != 0 &&
+           (OPTIONAL_TABLES_SAFEGUARDS & TABLE_BIT(id)) != 0;
+}
+
 static unsigned rights_of(enum table_id id, uint64_t features, bool required)
 {
     return (required && id < TABLE_FIRST_OPTIONAL ? S : 0) |
+           (is_safeguard(id, features) ? listed(id, features, false) : 0) |
            listed(id, features, required);
 }
 
@@ -414,7 +424,9 @@ enum status needed_rights_survey(struct application *app,
     for (size_t i = 0; i < names_tables(names); i++) {
         enum table_id like;
         const char *name = names_table(names, i, &like);
-        const unsigned rights = rights_of(like, features, true);
+        /* A user cannot see a table without any privilege on it. */
+        const unsigned rights = rights_of(like, features, true) |
+                                (is_safeguard(like, features) ? S : 0);
         const unsigned optional = rights_of(like, features, false) |
                                   ((later_reads(closes, user) &
                                     TABLE_BIT(like)) != 0

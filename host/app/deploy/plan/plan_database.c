@@ -1,6 +1,7 @@
 #include "app/deploy/plan/plan_database.h"
 
 #include "app/deploy/plan/needed_rights.h"
+#include "app/moved.h"
 #include "app/optional_tables.h"
 #include "app/tagging.h"
 #include "model/tags/tag_trigger.h"
@@ -60,6 +61,7 @@ enum status plan_database_tables(struct plan *plan, struct diag *diag)
     struct application *app = plan->app;
     size_t count;
     const struct declaration *list = script_declarations(plan->script, &count);
+    const bool creates = app->settings->schema_create;
     struct needed_rights found;
     struct diag rights_diag;
     enum status rights = needed_rights_survey(app, plan->script, plan->user,
@@ -73,9 +75,10 @@ enum status plan_database_tables(struct plan *plan, struct diag *diag)
         buffer_clear(&found.required);
         buffer_clear(&found.optional);
     }
-    status = optional_tables_check(
-        app, found.tables & ~(app->settings->schema_create ? found.absent : 0),
-        diag);
+    status = creates ? STATUS_OK : optional_tables_safeguard(app, false, diag);
+    if (status == STATUS_OK)
+        status = optional_tables_check(
+            app, found.tables & ~(creates ? found.absent : 0), diag);
     missing = status == STATUS_CONFIG;
     if (missing && (found.absent & TABLE_BIT(TABLE_INBOX)) != 0)
         diag_wrap(diag, "inbox \"%s\"",
@@ -89,6 +92,9 @@ enum status plan_database_tables(struct plan *plan, struct diag *diag)
         status = keys_require(
             app->db, &app->settings->names, needed_rights_keys(list, count),
             plan->occasion == PLAN_PREVIEW ? NULL : &app->log, diag);
+    /* A host has made this check when it opened the database. */
+    if (status == STATUS_OK && plan->occasion == PLAN_PREVIEW)
+        status = moved_check(app, diag);
     if (!missing)
         status = plan_take(plan, CHANGE_ENVIRONMENT, NULL, status, diag);
     if (rights == STATUS_OK || (!missing && status != STATUS_OK))

@@ -1,4 +1,5 @@
 #include "feature/copy/copy.h"
+#include "app/moved.h"
 #include "base/result.h"
 #include "front/cli/output.h"
 #include "front/cli/progress.h"
@@ -64,6 +65,7 @@ static void print_json(struct cli *cli, struct copy *copy)
 
     result_bool(&r, "dry_run", copy->dry_run);
     result_bool(&r, "repeated", copy->repeated);
+    result_bool(&r, "marked", copy->marked);
     result_list(&r, "tables", RESULT_OF(struct copy_item, item_members),
                 copy->plan.items, copy->plan.count);
     result_string(&r, "left_behind", copy->plan.left.data);
@@ -100,6 +102,9 @@ static void print_text(struct cli *cli, struct copy *copy)
           : copy->dry_run ? "nothing was copied\n"
                           : "copied and verified\n",
           cli->out);
+    if (copy->marked)
+        fputs("the source is marked as moved; point `database` at the copy\n",
+              cli->out);
 }
 
 static enum status run(struct cli *cli, struct application *from,
@@ -112,6 +117,7 @@ static enum status run(struct cli *cli, struct application *from,
                         .dry_run = cli_given(cli, "dry-run"),
                         .leaves = cli_given(cli, "leave-behind"),
                         .rounds = cli_given(cli, "round"),
+                        .marks = cli_given(cli, "mark-source"),
                         .progress = {show, &progress}};
     enum status status = application_load(target, APPLICATION_SCRIPTS,
                                           TEXT_NONE, &to, diag);
@@ -125,13 +131,42 @@ static enum status run(struct cli *cli, struct application *from,
         print_json(cli, &copy);
     else if (status == STATUS_OK && !cli->quiet)
         print_text(cli, &copy);
-    if (status == STATUS_OK && !copy.dry_run)
+    if (status == STATUS_OK && !copy.dry_run && !copy.marked)
         fputs("warning: never run a host on the source again, because it would "
               "repeat the copy's messages, jobs and calls; point `database` at "
-              "the copy\n",
+              "the copy; with --mark-source, hosts refuse the source\n",
               cli->err);
     copy_plan_free(&copy.plan);
     application_close(&to);
+    return status;
+}
+
+static enum status unmark(struct cli *cli, struct diag *diag)
+{
+    struct application app;
+    bool marked;
+    enum status status;
+
+    if (cli_given(cli, "to") || cli_given(cli, "mark-source") ||
+        cli_given(cli, "dry-run") || cli_given(cli, "leave-behind") ||
+        cli_given(cli, "round"))
+        return diag_set(diag, STATUS_USAGE,
+                        "--unmark takes no other option of copy; name the "
+                        "marked database with --database");
+    status = cli_open(cli, APPLICATION_READ_ONLY, &app, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = moved_check(&app, diag);
+    marked = status == STATUS_REFUSED;
+    if (marked)
+        status = moved_set(&app, NULL, false, diag);
+    if (status == STATUS_OK && cli->json)
+        fprintf(cli->out, "{\"changed\":%d}\n", marked);
+    else if (status == STATUS_OK && !cli->quiet)
+        fputs(marked ? "removed the mark; run no host on the copy any more\n"
+                     : "the database is not marked as moved\n",
+              cli->out);
+    application_close(&app);
     return status;
 }
 
@@ -143,6 +178,8 @@ enum status cli_copy(struct cli *cli, struct diag *diag)
     struct settings target;
     enum status status;
 
+    if (cli_given(cli, "unmark"))
+        return unmark(cli, diag);
     if (source.database == NULL)
         return diag_set(diag, STATUS_USAGE, "copy needs --to URL");
     status = cli_open(cli, APPLICATION_READ_ONLY | APPLICATION_SCRIPTS, &from,
