@@ -26,7 +26,7 @@ SECTIONS = {
     "Outbox and inbox": ("outbox inbox",
                          "[the outbox and inbox](configuration.md#outbox-and-inbox)"),
     "HTTP calls": ("http", "[calling services](../guide/http-calls.md)"),
-    "HTTP server": ("admin", "[the HTTP server](../operate/http-server.md)"),
+    "HTTP server": ("admin", "[the HTTP server](rules/http.md)"),
 }
 # The program computes these defaults when it starts.
 COMPUTED = {"workers": "the number of cores; 1 on SQLite, H2 and HSQLDB",

@@ -135,8 +135,8 @@ class Reader(Tour):
         done = self.shell("moontide run --until-idle")
         self.expect(done.returncode == 0, "all work is done", done.stdout)
         self.expect(calls == bool(service.requests), "the service is called as printed", "")
-        effects = "\n".join(
-            service.requests + self.shell("moontide events --json").stdout.splitlines()[old_events:])
+        events = self.shell("moontide events --json").stdout.splitlines()
+        effects = "\n".join(service.requests + events[old_events:])
         self.expect(not OLD_BOOKS.search(effects), "nothing acts on old events", effects)
         status = self.shell("moontide status --json").stdout
         self.expect(json.loads(status)["problems"] == [], "status has no problem", status)

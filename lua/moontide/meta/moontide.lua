@@ -192,7 +192,7 @@ function Ctx:publish(publisher, type, payload, options) end
 ---@field json any nil unless the body is JSON
 ---@field json_error? string why there is no `json`
 
---- Calls a service. The handler runs again from its start when the response arrives. Listeners only.
+--- Calls a service. The handler runs again from its start when the response arrives. Listeners and calls only.
 ---@param request moontide.HttpRequest
 ---@return moontide.HttpResponse
 function Ctx:http(request) end
@@ -246,8 +246,8 @@ function Ctx:reply(type, payload, options) end
 ---@alias moontide.OnError moontide.OnErrorWord | moontide.OnErrorFunction
 
 --- A topic: "event-store" (the default), "event-capture", or "read-model:NAME" for the
--- read models of a projection, whose messages are "read-model.Changed" (payload: the
--- state) and "read-model.Deleted" (payload: the last state). "table:NAME" reads a moontide.source.
+--- read models of a projection, whose messages are "read-model.Changed" (payload: the
+--- state) and "read-model.Deleted" (payload: the last state). "table:NAME" reads a moontide.source.
 ---@alias moontide.Source "event-store" | "event-capture" | string
 
 ---@class moontide.ProjectionSpec
@@ -474,6 +474,7 @@ function moontide.saga(name) end
 ---@field payload any
 ---@field body string the payload as JSON text, or its bytes
 ---@field content_type? string from another program's outbox; `payload` is nil unless this type is JSON
+---@field headers? table<string, string> the message's own headers, if it has any
 ---@field metadata? table
 ---@field revision? integer
 ---@field occurred_at? string

@@ -1,5 +1,5 @@
-"""The model of archives (docs/reference/rules/data.md). `events` remains the history of a store that
-never archived, so each prediction is that store's result or a refusal."""
+"""The model of archives (docs/reference/rules/data.md). `events` remains the history of a store
+that never archived, so each prediction is that store's result or a refusal."""
 
 import copy
 import dataclasses
