@@ -22,6 +22,8 @@ def sidebar() -> list[dict[str, Any]]:
     sections: list[dict[str, Any]] = [{"Manual": "README.md"}]
     for part in (DOCS / "README.md").read_text(encoding="utf-8").split("\n## ")[1:]:
         title = part.partition("\n")[0]
+        if not (DOCS / title.lower()).is_dir():
+            continue
         groups = {subject: [{text[0].upper() + text[1:]: page}
                             for text, page, _ in LINK.findall(links)]
                   for subject, links in re.findall(r"^\| ([^|]+) \| (\[.*) \|$", part, re.M)}
