@@ -192,7 +192,8 @@ end
 function await.problem(host, name)
   await.state(host, "a problem with " .. name, function()
     for level, rest in host:err():gmatch "level=(%l+)([^\n]*)" do
-      if (level == "warn" or level == "error") and rest:find(name, 1, true) then return true end
+      local at_start = rest:find "less than twice limits.time" -- every host with a shortened lease logs this
+      if (level == "warn" or level == "error") and not at_start and rest:find(name, 1, true) then return true end
     end
   end)
 end
