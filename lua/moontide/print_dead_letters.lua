@@ -23,7 +23,9 @@ local FIELDS = {
   "type",
   { "status", function(letter, out) return letter.status .. ", " .. out:count(letter.failures, "failure") end },
   { "next retry", "next_retry_at" },
-  { "error", function(letter, out) return out:failure(letter.reason) or "none: it is waiting for an earlier message" end },
+  { "error", function(letter, out)
+    return out:failure(letter.reason) or "none: it is waiting for an earlier message"
+  end },
   p.STACK_TRACE, "recorded at", { "row", "id" },
   { "message", function(letter) return letter.message and letter.message.id or "the stored copy is unreadable" end },
   of_message("stream", function(m)

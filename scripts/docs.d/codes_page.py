@@ -10,11 +10,13 @@ from markup import anchor
 
 SOURCE = "host/front/codes"
 WIDTH = 135
+VERDICTS = " Verdicts: `{}` at a start, `{}` at a reload."
 
 
 def wrapped(line: str) -> str:
     """Keeps each code span on one line, and links the names of other codes."""
-    line = re.sub(r"`((?:plan|status|failure)/[a-z_-]+)`", lambda code: f"[{code[0]}](#{anchor(code[1])})", line)
+    line = re.sub(r"`((?:plan|status|failure)/[a-z_-]+)`",
+                  lambda code: f"[{code[0]}](#{anchor(code[1])})", line)
     line = re.sub(r"`[^`]*`", lambda span: span[0].replace(" ", "\0"), line)
     return textwrap.fill(line, WIDTH, subsequent_indent="  " if line.startswith("* ") else "",
                          break_long_words=False, break_on_hyphens=False).replace("\0", " ")
@@ -29,8 +31,8 @@ def explanation(code: code_source.Code) -> Iterator[str]:
     page = code.fields["see"]
     link = page.removeprefix("reference/") if page.startswith("reference/") else f"../{page}"
     yield f"### {code.name}"
-    yield wrapped(code.fields["summary"]
-                  + (" Verdicts: `{}` at a start, `{}` at a reload.".format(*code.verdicts) if code.verdicts else ""))
+    verdicts = VERDICTS.format(*code.verdicts) if code.verdicts else ""
+    yield wrapped(code.fields["summary"] + verdicts)
     yield from blocks(f"**Cause.** {code.fields['cause']}")
     yield from blocks(f"**Risk.** {code.fields['risk']}")
     yield from blocks(f"**Remedy.** {code.fields['remedy']}")
@@ -38,8 +40,7 @@ def explanation(code: code_source.Code) -> Iterator[str]:
 
 
 def paragraphs() -> Iterator[str]:
-    subjects = [(subject, list(codes)) for subject, codes in itertools.groupby(code_source.read(), lambda code: code.subject)]
-    for subject, codes in subjects:
+    for subject, codes in itertools.groupby(code_source.read(), lambda code: str(code.subject)):
         yield f"## {subject}"
         for code in codes:
             yield from explanation(code)

@@ -67,7 +67,7 @@ def read_family(family: str) -> Iterator[Code]:
             begins = not previous or line.lstrip().startswith("* ")
             fields[field] += ("\n" if begins else " ") + line.strip()
         elif line and not line.startswith("#"):
-            sys.exit(f"{path}:{number}: expected a [subject], a code, a new field or an indented line")
+            sys.exit(f"{path}:{number}: expected a [subject], a code, a new field or indentation")
         previous = line
 
 

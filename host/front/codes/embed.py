@@ -18,16 +18,20 @@ def literal(text: str | None) -> str:
 
 
 def row(code: code_source.Code) -> str:
-    return "{" + ", ".join(f".{key} = {literal(text)}" for key, text in {"name": code.name, **members(code)}.items()) + "},\n"
+    values = "".join(f", .{key} = {literal(text)}" for key, text in members(code).items())
+    return f"{{.name = {literal(code.name)}{values}}},\n"
 
 
 def main(c_file: str, json_file: str) -> None:
     codes = code_source.read()
+    rows = "".join(map(row, codes))
+    names = "".join(f"{literal(code.name)},\n" for code in codes)
     pathlib.Path(c_file).write_text(
-        '#include "front/codes/codes.h"\nconst struct code codes_all[] = {\n' + "".join(map(row, codes)) + "{.name = NULL}};\n"
-        + "const char *const codes_names[] = {\n" + "".join(f"{literal(code.name)},\n" for code in codes) + "NULL};\n",
-        encoding="utf-8")
-    pathlib.Path(json_file).write_text(json.dumps([{"code": code.name, **members(code)} for code in codes]), encoding="utf-8")
+        '#include "front/codes/codes.h"\n'
+        f"const struct code codes_all[] = {{\n{rows}{{.name = NULL}}}};\n"
+        f"const char *const codes_names[] = {{\n{names}NULL}};\n", encoding="utf-8")
+    items = [dict(members(code), code=code.name) for code in codes]
+    pathlib.Path(json_file).write_text(json.dumps(items), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
 #include "run/supervisor/worker_process.h"
 
+#include "app/deploy/plan/plan.h"
 #include "run/supervisor/supervisor_parts.h"
 
 #include "base/memory.h"
@@ -164,6 +165,7 @@ static void take_message(struct worker_process *worker,
         worker->failed = true;
         diag_set(&worker->failure, (enum status)message->number, TEXT_FORMAT,
                  TEXT_ARGS(message->text));
+        plan_unpack_refusal(&worker->failure);
         break;
     case CHANNEL_STOPPED:
         worker->stopped = true;

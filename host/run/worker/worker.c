@@ -1,6 +1,7 @@
 #include "run/worker/worker.h"
 
 #include "app/application.h"
+#include "app/deploy/plan/plan.h"
 #include "app/ipc/channel.h"
 #include "app/ipc/shared_memory.h"
 #include "engine/core/attempt_slot.h"
@@ -285,15 +286,16 @@ static enum status run_host(struct application *app,
 
 void worker_report_failure(const struct diag *diag)
 {
-    const struct channel_message failed = {
-        .type = CHANNEL_FAILED,
-        .number = diag->status,
-        .text = text_of(diag->message),
-    };
+    struct channel_message failed = {.type = CHANNEL_FAILED,
+                                     .number = diag->status};
+    struct buffer text = BUFFER_EMPTY;
     struct diag gone;
 
+    plan_pack_refusal(diag, &text);
+    failed.text = buffer_text(&text);
     /* a failed send means that the supervisor is gone */
     (void)!channel_send(WORKER_CHANNEL_FD, &failed, &gone);
+    buffer_free(&text);
 }
 
 static enum status open_application(const struct worker_options *options,

@@ -189,7 +189,8 @@ dialect.servers(function(database)
       revoke("INSERT", "MOONTIDE_STATE")
       local statements = app:fails(3, "run", "--database", url):match "GRANT [^\n]*"
       assert.equal(3, select(2, statements:gsub("GRANT", "")))
-      assert.equal(statements, findings(3, "--database", url)[1].message:match "GRANT .*")
+      assert.equal(findings(3, "--database", url)[1].message:match "GRANT .*"
+        .. " -- [plan/grants] (see `moontide explain plan/grants`)", statements)
       app.db:execute(statements)
       assert.same({}, findings(0, "--database", url))
     end)

@@ -229,9 +229,9 @@ dialect.each(function(database)
     it("do not hide the types that a new release drops", function()
       roll_back('listener "ACD"', 'listener "ABCD"')
       write(OLD)
-      assert.matches("code %(allow%)[^\n]*which no longer handles 'C', 'D'\n", app:ok "plan")
+      assert.matches("code %(allow%)[^\n]*which no longer handles 'C', 'D' %[plan/code%]\n", app:ok "plan")
       write 'listener "ACDE"'
-      assert.matches("use the new code\n", app:ok "plan")
+      assert.matches("use the new code %[plan/code%]\n", app:ok "plan")
     end)
 
     for _, purged in ipairs { 0, 4, 8 } do

@@ -1,6 +1,7 @@
 -- `moontide explain`, and the codes at the end of messages.
 local application = require "spec.support.application"
 local json = require("moontide").json
+local await = require "spec.support.await"
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
@@ -29,8 +30,8 @@ local function failure_classes(source)
   end
   for call in source:gmatch "failure_set(%b())" do take(arguments(call)[3]) end
   for call in source:gmatch "failure_of_statement(%b())" do take(arguments(call)[2]) end
-  for _, pattern in ipairs { "#define [%u_]*CLASS +([^\n]*)", "[ *.]class = ([^;]*);", "sizeof%([%w>.-]*class%),([^;]*);",
-    "\nconst char %*[%l_]+_class%b()%s*(%b{})" } do
+  for _, pattern in ipairs { "#define [%u_]*CLASS +([^\n]*)", "[ *.]class = ([^;]*);",
+    "sizeof%([%w>.-]*class%),([^;]*);", "\nconst char %*[%l_]+_class%b()%s*(%b{})" } do
     for text in source:gmatch(pattern) do take(text) end
   end
   return found
@@ -103,8 +104,9 @@ describe("moontide explain", function()
   end)
 
   it("prints the cause, the risk and the remedy, and the verdicts of a finding", function()
-    assert.matches("^plan/table\n  A projection's table [^\n]*\n  Verdicts: `refuse` at a start, `refuse` at a reload%.\n"
-      .. "\nCause\n  %u.*\nRisk\n  %u.*\nRemedy\n  Run `moontide rebuild NAME`.*operate/rebuilding%.md%.\n$", explain "plan/table")
+    assert.matches("^plan/table\n  A projection's table [^\n]*\n"
+      .. "  Verdicts: `refuse` at a start, `refuse` at a reload%.\n\nCause\n  %u.*\nRisk\n  %u.*"
+      .. "\nRemedy\n  Run `moontide rebuild NAME`.*operate/rebuilding%.md%.\n$", explain "plan/table")
     assert.not_matches("Verdicts", explain "status/halted")
     local step = explained("plan/step")[1]
     assert.same({ "halt", "accept" }, { step.start, step.reload })
@@ -208,6 +210,24 @@ describe("the code of a message", function()
     assert.matches("\nmoontide: [^\n]+ %[plan/table%] %(see `moontide explain plan/table`%)\n$",
       "\n" .. app:moontide("run", "--until-idle").err)
     assert.not_matches("plan/table", app:moontide("run", "--until-idle", "--json").err)
+  end)
+
+  it("ends a refusal that a worker has reported #wide", function()
+    write("euros", "mails")
+    assert.matches("\nmoontide: [^\n]+ %[plan/table%] %(see `moontide explain plan/table`%)\n$",
+      "\n" .. app:fails(78, "run", "--workers", "1"))
+    assert.not_matches("plan/table", app:fails(78, "run", "--workers", "1", "--json"))
+  end)
+
+  it("ends the findings and the refusal of a reload, and is a field in the host's log #wide", function()
+    app:configure "reload = { watch = false },"
+    app:ok("resume", "totals", "--past")
+    local host = await.running(app, "run", "--workers", "1")
+    write("euros", "mails")
+    local result = app:moontide "reload"
+    assert.matches("\ntable %(refuse%): [^\n]+ %[plan/table%]\n", "\n" .. result.out)
+    assert.matches("^moontide: [^\n]+ %[plan/declaration%] %(see `moontide explain plan/declaration`%)\n$", result.err)
+    assert.matches("code=plan/declaration", host:err(), 1, true)
   end)
 
   it("is a field of a deployment's warning in the log", function()

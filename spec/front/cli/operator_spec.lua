@@ -333,13 +333,13 @@ dialect.each(function(database)
       halt()
       local list = world.app:ok "dead-letters"
       assert.matches("^consumer +position +key +type +status +failures +age +reason\n", list)
-      assert.matches("\nnotes +2 +B +spec.Put +HALTED +1 [%d.]+ %w+  error: handlers/notes.lua:%d+: no good:\\nB\n$",
-        (list:gsub("  +([%d.]+ %w+)  ", " %1  ")))
+      assert.matches("\nnotes +2 +B +spec.Put +HALTED +1 [%d.]+ %w+  error: handlers/notes.lua:%d+: no good:\\nB"
+        .. " %[failure/error%]\n$", (list:gsub("  +([%d.]+ %w+)  ", " %1  ")))
       local found = world.app:json("dead-letters", "list", "--status", "WAITING")
       assert.same({ 1, 3 }, { found.total, found.messages[1].position })
       local shown = world.app:ok("dead-letters", "show", "2")
       assert.matches('\npayload       { "bad" : true }\n', shown, 1, true)
-      assert.matches("\nerror         error: handlers/notes.lua:%d+: no good:\\nB\n", shown)
+      assert.matches("\nerror         error: handlers/notes.lua:%d+: no good:\\nB %[failure/error%]\n", shown)
       local message = world.app:json("dead-letters", "show", found.messages[1].id).messages[1]
       assert.same({ 3, "WAITING", "B" }, { message.position, message.status, message.message.key })
       assert.matches("no undelivered message matches", world.app:fails(1, "dead-letters", "show", "1"), 1, true)
@@ -374,7 +374,8 @@ dialect.each(function(database)
       world.app:ok("run", "--until-idle")
       local result = world.app:moontide "dead-letters"
       assert.equal(101, select(2, result.out:gsub("\n", "\n")))
-      assert.equal("the first 100 of 105; --limit shows more\n", result.err)
+      assert.equal("the first 100 of 105; --limit shows more\n"
+        .. "hint: `moontide explain failure/error` prints the cause, risk and remedy\n", result.err)
       local found = world.app:json("dead-letters", "--limit", "3")
       assert.same({ 105, 3, 1 }, { found.total, #found.messages, found.messages[1].position })
       assert.equal(105, world.app:json("dead-letters", "delete", "--all").deleted)

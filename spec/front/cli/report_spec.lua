@@ -507,7 +507,8 @@ return moontide.projection "doors" {
       fill()
       local found = app:json "status"
       assert.same({ "compaction", "consumers", "deadlines", "findings", "inboxes", "job_requests", "jobs",
-        "note_counts", "notes", "outbox", "problems", "sagas", "schedules", "scripts", "topics" }, keys(found))
+        "note_codes", "note_counts", "notes", "outbox", "problem_codes", "problems", "sagas", "schedules", "scripts",
+        "topics" }, keys(found))
       assert.same({ { name = "event-store", mark = 0, ["end"] = 7, start = 0 } }, found.topics)
       assert.equal(3, #found.consumers)
       for _, consumer in ipairs(found.consumers) do

@@ -265,6 +265,33 @@ void plan_name_refusal(struct diag *diag, const char *code)
         snprintf(diag->constraint, sizeof(diag->constraint), "%s", code);
 }
 
+static bool is_code(const char *text)
+{
+    for (size_t i = 0; i < sizeof(CHANGES) / sizeof(*CHANGES); i++)
+        if (strcmp(text, CHANGES[i].code) == 0)
+            return true;
+    return false;
+}
+
+void plan_pack_refusal(const struct diag *diag, struct buffer *text)
+{
+    buffer_append_string(text, diag->message);
+    if (is_code(diag->constraint) &&
+        strlen(diag->message) + 1 + strlen(diag->constraint) <
+            DIAG_MESSAGE_SIZE)
+        buffer_printf(text, "\n%s", diag->constraint);
+}
+
+void plan_unpack_refusal(struct diag *diag)
+{
+    char *last = strrchr(diag->message, '\n');
+
+    if (last == NULL || !is_code(last + 1))
+        return;
+    plan_name_refusal(diag, last + 1);
+    *last = '\0';
+}
+
 enum status plan_refusal(const struct plan *plan, struct diag *diag)
 {
     const struct finding *first = NULL;

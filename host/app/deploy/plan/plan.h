@@ -94,6 +94,12 @@ enum status plan_refusal(const struct plan *plan, struct diag *diag) MUST_CHECK;
  * it is, because JSON has it too; the command line appends the code. */
 void plan_name_refusal(struct diag *diag, const char *code);
 
+/** These carry an error to another process. The first appends its message and,
+ * if it has a finding's code, that code as a last line. The second moves such a
+ * line from diag->message back to diag->constraint. */
+void plan_pack_refusal(const struct diag *diag, struct buffer *text);
+void plan_unpack_refusal(struct diag *diag);
+
 /** The constant text of a finding's code, such as "plan/uneven". */
 const char *plan_code(enum change change);
 
