@@ -6,8 +6,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from consumers import Consumer, Event, Model, Step, reason_of, reasons
+from effects import Request
 from facts import Facts, OneOf, Tables, Undefined, add
-from operations import Operation, block, handler, literal
+from operations import Operation, block, flatten, handler, literal
 from state import Call, Data, Failure, Job, Message, World
 
 REQUESTS = {
@@ -135,6 +136,14 @@ class JobListener(Consumer):
             f" WHERE j.event_type = '{self.name}.T{item.kind}'"
             for item in self.handlers)
 
+    def reason(self, stored: str) -> str:
+        """A job's error ends with the number of its requests that had succeeded, if any."""
+        requests = sum(isinstance(operation, Request)
+                       for item in self.handlers for operation in flatten(item.body))
+        for count in range(1, requests + 1):
+            stored = stored.removesuffix(f"; requests that had succeeded: {count}")
+        return reason_of(stored)
+
     def observed(self, tables: Tables, facts: Facts) -> None:
         """The time of on_failed among the other jobs is not defined, so its events are sorted."""
         super().observed(tables, facts)
@@ -142,7 +151,7 @@ class JobListener(Consumer):
             status = "pending" if row["status"] in WAITING else row["status"]
             add(facts, (self.name, "jobs", row["event_key"]),
                 [row["kind"], row["number"], status, row["attempts"],
-                 reason_of(row["last_error"]) if status == "failed" else None])
+                 self.reason(row["last_error"]) if status == "failed" else None])
         for (name, subject, _), values in facts.items():
             if name == self.name and subject in ("jobs", "emitted"):
                 values.sort(key=order)
