@@ -70,7 +70,7 @@ static void a_full_statement_cache_allows_a_concurrent_index(void **state)
     struct fixture *f = *state;
     struct db_sql index = db_sql_make(
         TEXT_LITERAL("CREATE INDEX CONCURRENTLY ON account (id)"), DB_HOST);
-    char texts[1000][16];
+    char texts[1000][24];
 
     run(f, "CREATE TABLE account (id TEXT)");
     for (int i = 0; i < 1000; i++) {
