@@ -12,7 +12,7 @@
 ---@field age fun(time: string?): number the microseconds since a time
 ---@field base64 fun(text: string): string decodes
 ---@field failure_code fun(reason: string): string? the code of the class that a reason begins with
----@field hint fun(code: string): string a sentence that names `moontide explain`
+---@field hint fun(code: string) prints the closing hint that names `moontide explain`
 
 --- A label, which also names the member ("last error" is `last_error`), or a label with a member's name or a function.
 -- In a table, a label that starts with ">" is aligned to the right.
@@ -173,7 +173,7 @@ function M.run(native, operation, quiet)
   native.quiet = quiet
   local out = setmetatable(native, Out)
   printers[action](out, native.result(printers.documents or {}))
-  if out.code then out:note("%s", out.hint(out.code)) end
+  if out.code then out.hint(out.code) end
 end
 
 return M

@@ -130,6 +130,10 @@ int cli_exit_code(enum status status);
  */
 enum status cli_flush(struct cli *cli, struct diag *diag) MUST_CHECK;
 
+/** Prints the closing hint that names `moontide explain CODE` to `err`, unless
+ * the output is quiet or JSON. */
+void cli_hint(const struct cli *cli, const char *code);
+
 /* --- subcommands ---------------------------------------------------------- */
 
 enum status cli_new(struct cli *cli, struct diag *diag);

@@ -197,6 +197,16 @@ static void print_json(const struct cli *cli, const struct selection *s)
     buffer_free(&json);
 }
 
+void cli_hint(const struct cli *cli, const char *code)
+{
+    if (cli->quiet || cli->json)
+        return;
+    /* The hint must come last where both streams go to one file. cli_flush
+     * reports a failed write. */
+    (void)fflush(cli->out);
+    fprintf(cli->err, CODES_HINT "\n", code);
+}
+
 enum status cli_explain(struct cli *cli, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;

@@ -142,8 +142,8 @@ static int native_failure_code(lua_State *L)
 
 static int native_hint(lua_State *L)
 {
-    lua_pushfstring(L, CODES_HINT, luaL_checkstring(L, 1));
-    return 1;
+    cli_hint(printer_of(L)->cli, luaL_checkstring(L, 1));
+    return 0;
 }
 
 static int print_body(lua_State *L)

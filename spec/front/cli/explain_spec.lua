@@ -241,6 +241,7 @@ describe("the code of a message", function()
       assert.matches("no price [failure/error]\n", result.out, 1, true)
       assert.equal(hint "failure/error", result.err)
     end
+    assert.equal(hint "failure/error", app:shell('"$MOONTIDE" dead-letters 2>&1').out:match "[^\n]*\n$")
     assert.matches("no price [failure/error]\n", app:ok("status", "totals"), 1, true)
     assert.not_matches("failure/", app:ok("dead-letters", "--json"))
   end)

@@ -5,7 +5,6 @@
 #include "app/ops/operate/op_scripts.h"
 #include "front/cli/operator.h"
 #include "front/cli/output.h"
-#include "front/codes/codes.h"
 
 /* Escapes control characters, because the text may come from another user's
  * process. */
@@ -41,9 +40,8 @@ enum status cli_reload(struct cli *cli, struct diag *diag)
             fprintf(cli->out, "%s\n", call.json.data);
         else if (!cli->quiet)
             print_lines(result->lines.data, cli->out);
-        if (status == STATUS_OK && !cli->json && !cli->quiet &&
-            result->code != NULL)
-            fprintf(cli->err, CODES_HINT "\n", result->code);
+        if (status == STATUS_OK && result->code != NULL)
+            cli_hint(cli, result->code);
         application_close(&app);
     }
     op_end(&call);
