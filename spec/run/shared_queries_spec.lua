@@ -91,6 +91,16 @@ dialect.each(function(database)
         if kind == "listener" then assert.equal("ac", column("ran").c) end
       end)
 
+      if database.name == "postgres" or database.name == "mysql" then
+        it("release the locks of the others during a slow query, which uses no attempt", function()
+          start()
+          local sleep = database.name == "postgres" and "length(concat(pg_sleep(1)))" or "SLEEP(1)"
+          local slow = { query = ("SELECT 7 + %s AS v"):format(sleep) }
+          assert.same({ { a = "0", b = "7", c = "2" }, 0 }, { append { b = slow } })
+          assert.same({}, dead_letters())
+        end)
+      end
+
       if database.name ~= "postgres" then return end -- only its transactions keep settings and defer triggers
 
       it("do not see a setting that another's routine has made for the transaction", function()

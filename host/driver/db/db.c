@@ -214,7 +214,14 @@ int64_t db_round_trips(const struct db *db)
 void db_deadline(struct db *db, int64_t at_us)
 {
     db->deadline = at_us;
+    db->deadline_yields = false;
     db->driver->deadline(db->session, at_us);
+}
+
+void db_deadline_to_yield(struct db *db, int64_t at_us)
+{
+    db_deadline(db, at_us);
+    db->deadline_yields = true;
 }
 
 enum status db_lock_wait(struct db *db, enum db_wait wait, struct diag *diag)

@@ -65,6 +65,10 @@ enum status db_core_record_status(struct db *db, enum status status,
             clash.constraint);
     }
     db->race_failed = false;
+    if (status == STATUS_FAILED && db->deadline_yields)
+        status = diag_set(diag, STATUS_CONFLICT,
+                          "a slow statement starts again in a transaction of "
+                          "its own");
     status = db_script_watch_judge(db, status, diag);
     db_core_blame(DB_HOST, status, diag);
     db_patience_record(db, diag);

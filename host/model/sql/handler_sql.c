@@ -1,5 +1,6 @@
 #include "model/sql/handler_sql.h"
 
+#include "base/clock.h"
 #include "base/memory.h"
 #include "driver/db/db_queue_query.h"
 #include "driver/db/db_race.h"
@@ -11,6 +12,10 @@
 
 #include <assert.h>
 #include <strings.h>
+
+/* In a group, the earlier members' row locks are held during each statement. A
+ * slower one ends the group, so that it does not hold up the application. */
+#define SHARED_STATEMENT_US (CLOCK_SECOND / 2)
 
 /* The most that any call so far has done. It only rises. */
 enum reach {
@@ -116,7 +121,13 @@ bool handler_sql_may_write(const struct handler_sql *sql)
 
 void handler_sql_deadline(struct handler_sql *sql, int64_t at_us)
 {
-    if (sql->deadline != 0 || at_us != 0)
+    const int64_t shared = sql->joined && at_us != 0
+                               ? clock_monotonic() + SHARED_STATEMENT_US
+                               : INT64_MAX;
+
+    if (shared < at_us)
+        db_deadline_to_yield(sql->db, shared);
+    else if (sql->deadline != 0 || at_us != 0)
         db_deadline(sql->db, at_us);
     sql->deadline = at_us;
 }
