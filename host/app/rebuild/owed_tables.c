@@ -99,9 +99,11 @@ static const struct owed_table *first_owned(const struct owed_list *list)
 }
 
 enum status owed_tables_finish(struct db *db, const struct script *script,
+                               void (*begins)(const char *table),
                                struct buffer *report, struct diag *diag)
 {
     struct owed_list list = {.count = 0};
+    bool waits = false;
     const struct owed_table *t;
     enum status status;
 
@@ -110,8 +112,11 @@ enum status owed_tables_finish(struct db *db, const struct script *script,
         const char *unwanted = owed_tables_unwanted(script, t->name,
                                                     &list.arena);
 
+        if (!waits && begins != NULL)
+            begins(t->name);
         status = t->busy ? STATUS_BUSY
                          : owed_indexes_create(db, t->name, unwanted, diag);
+        waits = status == STATUS_BUSY;
         if (status == STATUS_OK) {
             buffer_printf(report, "created the indexes on %s in %s\n",
                           t->columns, t->name);

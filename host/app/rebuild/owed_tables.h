@@ -24,8 +24,10 @@ const char *owed_tables_unwanted(const struct script *script, const char *table,
                                  struct arena *arena);
 
 /** Creates the owed indexes of the user's tables, or waits for the session that
- * does. It appends a line per table to `report`. `script` may be NULL. */
+ * does. It calls `begins` before each table, and then appends a line to
+ * `report`. `script` and `begins` may be NULL. */
 enum status owed_tables_finish(struct db *db, const struct script *script,
+                               void (*begins)(const char *table),
                                struct buffer *report,
                                struct diag *diag) MUST_CHECK;
 

@@ -101,6 +101,14 @@ static enum status upgrade(void *arg, struct diag *diag)
     return schema_upgrade(u->db, u->options, u->report, diag);
 }
 
+static void announce_indexes(const char *table)
+{
+    fprintf(stderr,
+            "creating the indexes of %s; a large table waits for all older "
+            "transactions, such as a backup\n",
+            table);
+}
+
 static enum status upgrade_schema(struct cli *cli,
                                   const struct settings *settings,
                                   struct diag *diag)
@@ -124,8 +132,9 @@ static enum status upgrade_schema(struct cli *cli,
     if (loaded)
         status = erasure_indexes_create(&app, db, &report, diag);
     if (status == STATUS_OK)
-        status = owed_tables_finish(db, loaded ? app.script : NULL, &report,
-                                    diag);
+        status = owed_tables_finish(
+            db, loaded ? app.script : NULL,
+            cli->quiet || cli->json ? NULL : announce_indexes, &report, diag);
     if (loaded)
         application_close(&app);
     if (status == STATUS_OK)
