@@ -22,7 +22,8 @@ import time
 from tour import ADDRESS, ROOT, WAIT, Tour, plain
 
 SERVICE = "127.0.0.1:8025"
-HOSTS = ["moontide dev --connect", "moontide run"]
+# Each host, with the pattern that shows that its consumers have started.
+HOSTS = {"moontide dev --connect": ".*ready in", "moontide run": ".*running"}
 OLD_BOOKS = re.compile(r"\bB-[012]\b")
 RETURNED_BOOK = """moontide command library.book B-0 lend '{"reader":"Ada"}'
 moontide command library.book B-0 give_back"""
@@ -92,17 +93,31 @@ class Reader(Tour):
 
     def start(self) -> None:
         if self.host is None:
-            self.serve(self.command, r"http://(\S+).*ready in" if " dev" in self.command
-                       else r"listening on \w+://([\d.:]+).*running")
+            self.serve(self.command, r"http://([\d.:]+)\s" + HOSTS[self.command])
+
+    def addressed(self, command: str) -> str:
+        return re.sub(ADDRESS, str(self.address), command)
+
+    def catch_up(self) -> None:
+        limit = time.monotonic() + WAIT
+        while time.monotonic() < limit:
+            status = json.loads(self.shell("moontide status --json").stdout)
+            if (all(topic["mark"] >= topic["end"] for topic in status["topics"])
+                    and not any((consumer["lag"] or {}).get("messages")
+                                for consumer in status["consumers"])):
+                return
+            time.sleep(0.1)
 
     def converse(self, text: str) -> None:
         for part in re.split(r"^\$ ", text.replace("\\\n", ""), flags=re.MULTILINE)[1:]:
             command, _, wanted = part.partition("\n")
             self.start()
+            if not self.compares:  # No output shows that the consumers have caught up.
+                self.catch_up()
             limit = time.monotonic() + (WAIT if READS.match(command) else 0)
             wanted = wanted if self.compares else "..."
             while True:
-                found = self.shell(re.sub(ADDRESS, self.address, command)).stdout
+                found = self.shell(self.addressed(command)).stdout
                 if matches(wanted, found) or time.monotonic() > limit:
                     break
                 time.sleep(0.1)
@@ -123,7 +138,7 @@ class Reader(Tour):
                 self.serve(text)
             elif language == "sh":
                 self.start()
-                done = self.shell("set -e\n" + re.sub(ADDRESS, self.address, text))
+                done = self.shell("set -e\n" + self.addressed(text))
                 self.expect(done.returncode == 0, text.splitlines()[0], done.stdout)
             else:
                 self.expect(language == "text", "each block can be run", text)
@@ -182,7 +197,7 @@ def main(moontide: str, names: list[str]) -> None:
                 for command in HOSTS:
                     copy(f"{page.name} with {command}", command).read_opening(page)
                 # The tutorial returns no book. A further book changes the printed output.
-                reader = copy(f"{page.name} after a return", HOSTS[-1])
+                reader = copy(f"{page.name} after a return", "moontide run")
                 reader.script(RETURNED_BOOK)
                 reader.compares = False
                 reader.read_opening(page)

@@ -191,5 +191,6 @@ def every_file_runs(log: Log) -> Outcome:
         missing -= set(list_step(own, log))
     if WITHOUT_CONDA:
         missing = {file for file in missing if "#conda" not in (ROOT / file).read_text()}
-    lines = [f"{file} never runs; see the tags in docs/internals/testing.md" for file in sorted(missing)]
+    lines = [f"{file} never runs; see the tags in docs/internals/testing.md"
+             for file in sorted(missing)]
     return Outcome(0, 1, lines) if lines else Outcome(1, 0)

@@ -1,4 +1,5 @@
-"""Deployments that change keys, restart the host or are refused (docs/reference/rules/deployments.md)."""
+"""Deployments that change keys, restart the host or are refused
+(docs/reference/rules/deployments.md)."""
 
 import dataclasses
 import random
