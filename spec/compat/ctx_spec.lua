@@ -25,6 +25,7 @@ local function expectations(database)
     attempt = field(1),
     replaying = field(false),
     dialect = field(database.name),
+    call_id = field(nil), -- only the call of a compensation has one
     delivery_id = field "1fa54c20-b8ff-8a77-a9c8-1caa7b3c2daa", -- services store it, so it must never change
     ["log.debug"] = logger(), ["log.info"] = logger(), ["log.warn"] = logger(), ["log.error"] = logger(),
     ["command.now"] = of_command(TODAY),

@@ -25,7 +25,7 @@ cases["configuration: Rotating a password"] = function(case, code)
 end
 
 cases["configuration: Host"] = sets { ["lease.duration"] = "4s", ["lease.heartbeat"] = "1s",
-  ["poll.max_interval"] = "100ms" }
+  ["limits.time"] = "2s", ["poll.max_interval"] = "100ms" }
 
 cases["configuration: Retries"] = sets { ["retry.attempts"] = 4, ["retry.delay"] = "10s", ["retry.factor"] = 3,
   on_error = "dead_letter_key" }

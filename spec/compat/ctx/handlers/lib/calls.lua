@@ -35,6 +35,7 @@ return {
   replaying = field "replaying",
   dialect = field "dialect",
   delivery_id = field "delivery_id",
+  call_id = field "call_id",
   ["log.debug"] = logger "debug",
   ["log.info"] = logger "info",
   ["log.warn"] = logger "warn",
