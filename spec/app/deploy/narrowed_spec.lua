@@ -28,13 +28,14 @@ dialect.each(function(database)
       for _, release in ipairs { ... } do t:run(release) end
     end
 
-    local function assert_recovered(release, count)
+    local function assert_recovered(release, count, still_recorded)
       t:run(release)
       assert.equal(count, letters())
       if count > 0 then t.app:ok("dead-letters", "retry", "--consumer", "x") end
       t:run(release)
       t:assert_once()
-      assert.equal(0, t.app:count "MOONTIDE_STATE WHERE kind IN ('passed-type', 'missed-events')")
+      assert.same({ still_recorded and { state_key = still_recorded } },
+        t.app.db:query "SELECT state_key FROM MOONTIDE_STATE WHERE kind IN ('passed-type', 'missed-events')")
     end
 
     for name, case in pairs {
@@ -56,8 +57,7 @@ dialect.each(function(database)
       local none = on("x", "B", "order")
       deploy(none, ONE, TWO, ALL)
       for _, release in ipairs { TWO, ONE, none, ONE } do t:apply(release, EVENTS) end
-      t.app:ok("discard-missed", "x", "--type", "B") -- its handler does not return
-      assert_recovered(ALL, 64)
+      assert_recovered(ALL, 64, "B") -- its handler does not return
     end)
 
     it("keeps recording the aggregates that have not returned #slow", function()
