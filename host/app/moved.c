@@ -9,17 +9,11 @@ enum status moved_check(struct application *app, struct diag *diag)
     const struct state_table state = {app->db, &app->settings->names,
                                       app->reads_state, false};
     struct arena arena = ARENA_EMPTY;
-    struct state_row *rows = NULL;
-    size_t count = 0;
-    /* A lone query would end with a COMMIT on MariaDB and MySQL. */
-    const bool begins = app->reads_state && !db_in_transaction(app->db);
-    enum status status = begins ? db_begin_read(app->db, diag) : STATUS_OK;
+    struct state_row *rows;
+    size_t count;
+    enum status status = state_table_list(&state, KIND, "", &arena, &rows,
+                                          &count, diag);
 
-    if (status == STATUS_OK)
-        status = state_table_list(&state, KIND, "", &arena, &rows, &count,
-                                  diag);
-    if (begins)
-        db_rollback(app->db);
     if (status == STATUS_OK && count > 0)
         status = diag_set(
             diag, STATUS_REFUSED,
