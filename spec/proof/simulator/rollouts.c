@@ -11,7 +11,7 @@
 
 static void stop(struct node *node, bool kills)
 {
-    trace_log("STOP of release %d", node->release);
+    trace_log("%s of release %d", kills ? "KILL" : "STOP", node->release);
     node->off = true;
     node->stop = true;
     if (kills)
@@ -19,6 +19,10 @@ static void stop(struct node *node, bool kills)
                                              : node->workers[0]->process);
     while (node->runs)
         task_sleep(POLL_US);
+    /* A job that a killed host had claimed loses its attempt. */
+    if (kills)
+        observer_record("INSERT INTO faults SELECT 'kill-with-job' "
+                        "FROM moontide_jobs WHERE status = 'running'");
 }
 
 static void restart(struct node *node, int release)
