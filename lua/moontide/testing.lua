@@ -158,6 +158,12 @@ function testing.host(options)
   local app = options.app or "."
   local config, now = options.config or {}, options.now
   if type(app) ~= "string" then raise "app is the application's folder; pass its settings as config = { ... }" end
+  for _, key in ipairs(support.RUN_OPTIONS) do
+    if options[key] ~= nil then
+      raise(("configuration: unknown key '%s'; it is an option of host:run, so write host:run { %s = ... }")
+        :format(key, key))
+    end
+  end
   if now ~= nil then at_spec(moontide.date.of, now) end
   options.app, options.config, options.now = nil, nil, nil
   local settings = merge(merge(configuration(app), { app = configured }), { app = config })

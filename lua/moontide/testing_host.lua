@@ -132,7 +132,7 @@ end
 -- that it is expected, and as long as that failure stands. Gives the number of
 -- messages applied.
 function Host:run(options)
-  check_words(options or {}, { "failures" }, "run")
+  check_words(options or {}, support.RUN_OPTIONS, "run")
   local applied, failed = self.core:run()
   local failure = failed > 0 and not (options and options.failures) and failure_of(self)
   if failure then error(failure, 2) end

@@ -4,6 +4,10 @@ local strict = require "moontide.testing_strict"
 local core = require "moontide.core"
 local copy = require("moontide.testing_config").copy
 
+--- The options of host:run.
+---@type string[]
+local RUN_OPTIONS = { "failures" }
+
 -- The same with the tags of moontide.array and moontide.object, without which
 -- an empty one would be told by nothing.
 local function copy_tagged(value)
@@ -148,5 +152,5 @@ end
 return {
   answer = answer, at_spec = at_spec, check_words = check_words, copy_tagged = copy_tagged, encode = encode,
   event_of = event_of, flatten = flatten, folders = folders, firsts_of = firsts_of, keys_of = keys_of, raise = raise,
-  payload_of = payload_of, warn_of_words = warn_of_words,
+  payload_of = payload_of, warn_of_words = warn_of_words, RUN_OPTIONS = RUN_OPTIONS,
 }

@@ -48,6 +48,8 @@ dialect.each(function(database)
         local here = "spec/kit_spec.lua:%d+: "
         for text, call in pairs {
           ["configuration: unknown key 'retry.attemps'"] = function() testing.host { retry = { attemps = 3 } } end,
+          ["configuration: unknown key 'failures'; it is an option of host:run, so write host:run { failures = "] =
+            function() testing.host { failures = true } end,
           ["emit: unknown option kye"] = function() host:emit("a", {}, { kye = 1 }) end,
           ["resume: unknown option kye"] = function() host:resume("members", { kye = 1 }) end,
           ["dead letters: unknown option kye"] = function() host:retry { kye = 1 } end,
