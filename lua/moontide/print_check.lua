@@ -116,6 +116,11 @@ return {
       if name == "test.scratch" and settings[name].origin == "default" then value = "not set" end
       out:say("  %s = %s (%s)", name, value, settings[name].origin)
     end
+    if #report.unset_variables > 0 then
+      out:say ""
+      out:say "Environment variables that the configuration reads and that are not set"
+    end
+    for _, name in ipairs(report.unset_variables) do out:say("  %s", name) end
     out:say ""
     out:say("Declarations (%s/)", report.scripts)
     declarations(out, report)

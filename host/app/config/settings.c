@@ -304,8 +304,11 @@ static enum status take_defaults(struct load *load, struct diag *diag)
 static enum status take_file(struct load *load, struct diag *diag)
 {
     const char *path = load->settings->config_path;
-    const struct table_file_reader reader = {settings_files_read,
-                                             &load->settings->files};
+    const struct table_file_reader reader = {
+        .read = settings_files_read,
+        .arg = &load->settings->files,
+        .unset = &load->settings->unset_variables,
+    };
     struct buffer source = BUFFER_EMPTY;
     enum status status = settings_files_read(reader.arg, path, &source, diag);
 
@@ -582,6 +585,7 @@ static void free_list(char **list)
 
 void settings_free(struct settings *settings)
 {
+    free_list(settings->unset_variables);
     free_list(settings->grants);
     free_list(settings->inputs.modules);
     secrets_free(settings->inputs.secrets);

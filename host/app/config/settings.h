@@ -26,6 +26,8 @@ struct settings {
     char *app_dir;       /* folder that relative paths start from */
     char *config_path;   /* NULL if there is no file */
     struct buffer files; /* app/config/settings_files.h; config_path is first */
+    /* names for which `env` returned nil; NULL-terminated, or NULL */
+    char **unset_variables;
     char *database;
     char *scripts;
     int partitions;

@@ -211,16 +211,33 @@ struct file_run {
     struct diag diag;
 };
 
+static void note_unset(char ***list, const char *name)
+{
+    size_t count = 0;
+
+    for (; *list != NULL && (*list)[count] != NULL; count++)
+        if (strcmp((*list)[count], name) == 0)
+            return;
+    *list = mem_grow(*list, count + 2, sizeof(**list));
+    (*list)[count] = mem_copy_text(name, strlen(name));
+    (*list)[count + 1] = NULL;
+}
+
 /* env(name[, default]) -> the variable's text, or the default. An empty
  * variable is treated as unset, so that `NAME= moontide run` unsets it. */
 static int env_env(lua_State *L)
 {
-    const char *value = getenv(luaL_checkstring(L, 1));
+    struct file_run *run = lua_touserdata(L, lua_upvalueindex(1));
+    const char *name = luaL_checkstring(L, 1);
+    const char *value = getenv(name);
 
     lua_settop(L, 2);
     if (value != NULL && value[0] != '\0') {
-        app_table_note(lua_touserdata(L, lua_upvalueindex(1)), text_of(value));
+        app_table_note(&run->flat.app, text_of(value));
         lua_pushstring(L, value);
+    } else if (lua_isnil(L, 2) && run->reader != NULL &&
+               run->reader->unset != NULL) {
+        note_unset(run->reader->unset, name);
     }
     return 1;
 }
@@ -283,7 +300,7 @@ static int step_run(lua_State *L)
         return 0;
     }
     lua_createtable(L, 0, 2);
-    lua_pushlightuserdata(L, &run->flat.app);
+    lua_pushlightuserdata(L, run);
     lua_pushcclosure(L, env_env, 1);
     lua_setfield(L, -2, "env");
     lua_pushlightuserdata(L, run);

@@ -39,11 +39,14 @@ typedef enum status (*table_entry_fn)(void *arg,
                                       const struct table_entry *entry,
                                       struct diag *diag);
 
-/** Supplies the content for file "PATH". */
+/** Supplies the content for file "PATH", and learns what `env` missed. */
 struct table_file_reader {
     enum status (*read)(void *arg, const char *path, struct buffer *content,
                         struct diag *diag);
     void *arg;
+    /* Gets each variable that is unset and was read without a default, once.
+     * The list ends with NULL, and the caller frees it. May be NULL. */
+    char ***unset;
 };
 
 enum status table_file_read(const char *path, struct buffer *source,

@@ -198,6 +198,46 @@ describe("the configuration", function()
     assert.equal(7, found.batch.value)
   end)
 
+  describe("that reads unset variables", function()
+    local ENV = { SPEC_SET = "Qx-value", SPEC_EMPTY = "" }
+    local HEADING = "nvironment variables that the configuration reads and that are not set"
+
+    before_each(function()
+      app:write("moontide.conf.lua", [[return { strict = true, database = "sqlite:mine.db", app = {
+        env "SPEC_TOKEN" or "a", env "SPEC_TOKEN" or "b", env "SPEC_SET", env "SPEC_EMPTY" or "c",
+        env("SPEC_DEFAULT", "d"), flag = env("SPEC_FLAG", false) } }]])
+    end)
+
+    it("has those without a default listed by check, which gives no warning", function()
+      local found = app:json("check", "--fail-on-warning", { env = ENV })
+      assert.same({ "SPEC_TOKEN", "SPEC_EMPTY" }, found.unset_variables)
+      assert.same({}, found.warnings)
+      local out = app:ok("check", "--fail-on-warning", { env = ENV })
+      assert.matches(HEADING .. "\n  SPEC_TOKEN\n  SPEC_EMPTY\n\n", out, 1, true)
+      assert.not_matches("Qx-value", out, 1, true)
+      assert.equal("", app:ok("check", "--quiet", { env = ENV }))
+    end)
+
+    it("has them logged once by a host, at level info", function()
+      local err = app:expect(0, "run", "--until-idle", { env = ENV }).err
+      assert.matches("level=info[^\n]*" .. HEADING .. ': SPEC_TOKEN, SPEC_EMPTY"', err)
+      assert.equal(1, select(2, err:gsub(HEADING, "")))
+      assert.not_matches(HEADING, app:expect(0, "run", "--until-idle", "--quiet", { env = ENV }).err)
+    end)
+
+    it("gets no such output once they are set", function()
+      local all = { env = { SPEC_SET = "a", SPEC_EMPTY = "b", SPEC_TOKEN = "c" } }
+      assert.matches('"unset_variables":[]', app:ok("check", "--json", all), 1, true)
+      assert.not_matches(HEADING, app:ok("check", all))
+      assert.not_matches(HEADING, app:expect(0, "run", "--until-idle", all).err)
+    end)
+
+    it("is refused, with the line, if it concatenates one", function()
+      app:write("moontide.conf.lua", 'return {\n  app = { header = "Bearer " .. env "SPEC_TOKEN" },\n}')
+      refused("moontide.conf.lua:2:", "attempt to concatenate a nil value")
+    end)
+  end)
+
   it("names a file that it cannot read", function()
     app:write("moontide.conf.lua", [[return { database = file "secrets/url" }]])
     refused("moontide.conf.lua", "secrets/url")

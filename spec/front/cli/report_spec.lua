@@ -95,7 +95,7 @@ dialect.each(function(database)
       local found = app:json "check"
       assert.same({ "aggregates", "client_library", "configuration", "configuration_file", "decisions",
         "declarations", "event_types", "exposed", "inboxes", "outboxes", "policy", "publishers", "queries", "schedules",
-        "scripts", "sources", "warnings" }, keys(found))
+        "scripts", "sources", "unset_variables", "warnings" }, keys(found))
       assert.same({}, found.warnings)
       local by_name = {}
       for _, declaration in ipairs(found.declarations) do by_name[declaration.name] = declaration end

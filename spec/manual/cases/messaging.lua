@@ -145,7 +145,7 @@ cases["connectors/webhooks: Webhooks (2)"] = function(case, code)
 end
 
 cases["connectors/webhooks: Credentials, TLS and concurrency"] = sets({ ["brokers.mail.options.concurrency"] = HIDDEN,
-  ["brokers.mail.options.headers.Authorization"] = HIDDEN }, { MAIL_AUTHORIZATION = "Bearer " .. token "m" })
+  ["brokers.mail.options.headers.Authorization"] = HIDDEN }, { MAIL_TOKEN = token "m" })
 
 local MONGODB = { ["brokers.mongodb.url"] = "mongodb://localhost/app?***" }
 local COLLECTION = "connectors/mongodb: MongoDB outbox"

@@ -291,12 +291,16 @@ static void report_members(struct result *r, const void *value)
         app->script);
     const struct source_declarations *sources = script_sources(app->script);
     const struct client_library library = client_library_chosen();
+    const char *const *unset = (const char *const *)
+                                   app->settings->unset_variables;
     size_t nexposed;
     const struct text *exposed = script_exposed(app->script, &nexposed);
 
     if (result_member(r, "configuration", "object", false))
         settings_print(app->settings, r->out);
     result_string(r, "configuration_file|null", app->settings->config_path);
+    result_strings(r, "unset_variables",
+                   unset != NULL ? unset : (const char *const[]){NULL});
     result_string(r, "scripts", app->settings->scripts);
     result_object(r, "policy", RESULT_OF(struct failure_policy, policy_members),
                   &app->settings->policy);

@@ -196,24 +196,51 @@ static enum status supervise(struct supervisor_options *options,
 }
 
 /* A worker cannot renew its leases while it runs a handler. */
-static void warn_of_short_lease(const struct settings *settings)
+static void warn_of_short_lease(const struct settings *settings,
+                                const struct log *log)
 {
-    const struct clock clock = {.offset_us = settings->clock_offset_us};
-    const struct log log = {.out = stderr,
-                            .level = settings->log_level,
-                            .format = settings->log_format,
-                            .clock = &clock};
     char lease[CLOCK_DURATION_SIZE], limit[CLOCK_DURATION_SIZE];
 
     if (settings->lease_duration_us >= 2 * settings->limit_time_us)
         return;
     clock_format_duration(settings->lease_duration_us, lease);
     clock_format_duration(settings->limit_time_us, limit);
-    log_write(&log, LOG_WARN, NULL,
+    log_write(log, LOG_WARN, NULL,
               "lease.duration (%s) is less than twice limits.time (%s), so "
               "another worker may take over the work of a slow handler; raise "
               "lease.duration, or lower limits.time",
               lease, limit);
+}
+
+/* This is not a warning, because a variable may be optional. */
+static void log_unset_variables(const struct settings *settings,
+                                const struct log *log)
+{
+    char *const *names = settings->unset_variables;
+    struct buffer list = BUFFER_EMPTY;
+
+    if (names == NULL)
+        return;
+    for (size_t i = 0; names[i] != NULL; i++)
+        buffer_printf(&list, "%s%s", i > 0 ? ", " : "", names[i]);
+    log_write(log, LOG_INFO, NULL,
+              "environment variables that the configuration reads and that "
+              "are not set: %s",
+              list.data);
+    buffer_free(&list);
+}
+
+static void log_settings(const struct settings *settings, bool quiet)
+{
+    const struct clock clock = {.offset_us = settings->clock_offset_us};
+    const struct log log = {.out = stderr,
+                            .level = settings->log_level,
+                            .format = settings->log_format,
+                            .clock = &clock};
+
+    warn_of_short_lease(settings, &log);
+    if (!quiet)
+        log_unset_variables(settings, &log);
 }
 
 static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
@@ -236,7 +263,7 @@ static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
     if (refused != NULL)
         return diag_set(diag, STATUS_USAGE, "--workers %d: %s", (int)workers,
                         refused);
-    warn_of_short_lease(options.settings);
+    log_settings(options.settings, cli->quiet);
     options.listen = cli_value(cli, "listen");
     if (options.listen == NULL && !cli_given(cli, "until-idle") &&
         options.settings->admin.listen[0] != '\0')
