@@ -319,6 +319,27 @@ static int step_run(lua_State *L)
     return 0;
 }
 
+/* Lua's message about a nil value does not name the variable. */
+static enum status refuse_error(const struct file_run *run, const char *message,
+                                struct diag *diag)
+{
+    char **unset = run->reader != NULL && run->reader->unset != NULL
+                       ? *run->reader->unset
+                       : NULL;
+    struct buffer text = BUFFER_EMPTY;
+    enum status status;
+
+    buffer_append_text(&text, text_of(message));
+    for (size_t i = 0; unset != NULL && unset[i] != NULL; i++)
+        buffer_printf(&text, "%s%s",
+                      i == 0 ? "; unset variables that the file has read: "
+                             : ", ",
+                      unset[i]);
+    status = diag_set(diag, STATUS_CONFIG, "%.*s", (int)text.len, text.data);
+    buffer_free(&text);
+    return status;
+}
+
 static enum status run_file(struct file_run *run, struct diag *diag)
 {
     const struct state_options options = {
@@ -347,7 +368,7 @@ static enum status run_file(struct file_run *run, struct diag *diag)
                           (int)(MEMORY_MAX >> 20));
         break;
     default:
-        status = diag_set(diag, STATUS_CONFIG, "%s", failure.message);
+        status = refuse_error(run, failure.message, diag);
         break;
     }
     script_state_close(state);

@@ -234,7 +234,8 @@ describe("the configuration", function()
 
     it("is refused, with the line, if it concatenates one", function()
       app:write("moontide.conf.lua", 'return {\n  app = { header = "Bearer " .. env "SPEC_TOKEN" },\n}')
-      refused("moontide.conf.lua:2:", "attempt to concatenate a nil value")
+      refused("moontide.conf.lua:2:", "attempt to concatenate a nil value",
+        "; unset variables that the file has read: SPEC_TOKEN")
     end)
   end)
 
