@@ -105,7 +105,7 @@ static void record(struct reloader *reloader, const char *changes,
     buffer_append_string(&record.changes, changes);
     buffer_append_string(&record.error, error != NULL ? error : "");
     maintenance_set_consumers(supervisor->maintenance,
-                              reloader->live.nconsumers);
+                              reloader->live.consumers.count);
     maintenance_record(supervisor->maintenance, &record);
 }
 

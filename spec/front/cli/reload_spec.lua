@@ -125,6 +125,46 @@ dialect.each(function(database)
       stop()
     end)
 
+    it("names the added, renamed and removed declarations of every kind", function()
+      local function reload(declarations)
+        app:write("handlers/more.lua", 'local m = require "moontide" return { ' .. declarations .. " }")
+        return app:ok "reload":match "is live: [^;]*; ([^\n]*)"
+      end
+      local KEPT = [[m.event_type "mail.Due" { store = "typed", fields = {} }, ]]
+      local function named(name, rest)
+        return KEPT .. ([[m.listener %q { %s delivery = "deferred", on = { ["mail.Due"] = function() end } },
+          m.schedule %q { %s cron = "0 3 1 1 *", emit = "mail.Due" },
+          m.inbox %q { %s from = "http:", secret = "box" },]]):format(name, rest, name, rest, name, rest)
+      end
+      local REST = [[
+        m.listener "log" { delivery = "sync", on = { ["mail.Due"] = function() end } },
+        m.aggregate "spec.box" { apply = { Opened = function() end }, commands = { open = function() end } },
+        m.event_type "Named" { fields = { name = m.types.text() }, tags = { name = "name" } },
+        m.decision "claim" { args = { name = m.types.text() }, apply = { Named = function() end }, run = function() end,
+          query = function(args) return { { tags = { name = args.name } } } end },
+        m.query "one" { sql = "SELECT 1 AS n", fields = { n = m.types.integer() } },
+        m.publisher "out" { to = function() end },
+        m.outbox "theirs" { table = "theirs", layout = "debezium", to = "out" },
+        m.source "legacy" { table = "legacy", columns = { position = "seq", key = "k", type = "t", payload = "p" } }]]
+      local LIST = "synchronous listener 'log' @, aggregate 'spec.box' @, decision 'claim' @, event type 'Named' @, "
+        .. "query 'one' @, publisher 'out' @, outbox 'theirs' @, source 'legacy' @"
+
+      app:configure [[partitions = 6, reload = { watch = false },
+        secrets = { box = "whsec_c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0" }]]
+      app.db:execute "CREATE TABLE legacy (seq BIGINT PRIMARY KEY, k VARCHAR(40), t VARCHAR(40), p TEXT)"
+      app.db:execute [[CREATE TABLE theirs (id VARCHAR(36) PRIMARY KEY, aggregatetype VARCHAR(40),
+        aggregateid VARCHAR(40), type VARCHAR(40), payload TEXT)]]
+      start()
+      assert.equal("job handler 'a' added, event type 'mail.Due' added, schedule 'a' added, inbox 'a' added",
+        reload(named("a", "")))
+      local renamed = named("b", 'renamed_from = "a",')
+      assert.equal("job handler 'a' renamed to 'b', schedule 'a' renamed to 'b', inbox 'a' renamed to 'b'",
+        reload(renamed))
+      assert.equal(LIST:gsub("@", "added"), reload(renamed .. REST))
+      assert.equal(LIST:gsub("@", "removed"), reload(renamed))
+      stop()
+    end)
+
     it("keeps the running version when a save is invalid, and reports the location", function()
       start()
       app:write("handlers/totals.lua", totals() .. "end")

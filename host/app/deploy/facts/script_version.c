@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "model/manifest_list.h"
 
 /* A file name may contain any bytes, so make it printable. */
 static const char *clean_name(struct arena *arena, const char *name)
@@ -13,21 +14,109 @@ static const char *clean_name(struct arena *arena, const char *name)
     return clean;
 }
 
-static void add_former(struct arena *arena,
-                       struct script_version_consumer *consumer,
+static struct script_version_item *add_item(struct arena *arena,
+                                            struct script_version_list *list,
+                                            const char *kind, struct text name)
+{
+    list->items = arena_grow(arena, list->items, list->count,
+                             sizeof(*list->items));
+    list->items[list->count] = (struct script_version_item){
+        .kind = arena_string(arena, text_of(kind)),
+        .name = arena_string(arena, name)};
+    return &list->items[list->count++];
+}
+
+static void add_former(struct arena *arena, struct script_version_item *item,
                        struct text name)
 {
-    consumer->former = arena_grow(arena, (void *)consumer->former,
-                                  consumer->nformer, sizeof(*consumer->former));
-    consumer->former[consumer->nformer++] = arena_string(arena, name);
+    item->former = arena_grow(arena, (void *)item->former, item->nformer,
+                              sizeof(*item->former));
+    item->former[item->nformer++] = arena_string(arena, name);
+}
+
+/* A NULL kind matches every kind. */
+static struct script_version_item *find(const struct script_version_list *list,
+                                        const char *kind, const char *name)
+{
+    for (size_t i = 0; i < list->count; i++)
+        if (strcmp(list->items[i].name, name) == 0 &&
+            (kind == NULL || strcmp(list->items[i].kind, kind) == 0))
+            return &list->items[i];
+    return NULL;
+}
+
+static void add_other(struct script_version *version, const char *kind,
+                      const char *name, const struct text *former,
+                      size_t nformer)
+{
+    struct script_version_item *item = add_item(
+        &version->arena, &version->others, kind, text_of(name));
+
+    for (size_t f = 0; f < nformer; f++)
+        add_former(&version->arena, item, former[f]);
+}
+
+static void add_models(const struct script *script, struct script_version *v)
+{
+    const struct event_types *types = script_event_types(script);
+    const struct query_declarations *queries = script_queries(script);
+    const struct schedule_declarations *schedules = script_schedules(script);
+    size_t count;
+    const struct declaration *aggregates = script_aggregates(script, &count);
+
+    for (size_t i = 0; i < types->nlisteners; i++) {
+        const struct declaration *d = &types->listeners[i];
+
+        add_other(v,
+                  d->delivery.mode == DELIVERY_DEFERRED
+                      ? "job handler"
+                      : "synchronous listener",
+                  d->name, d->delivery.former, d->delivery.nformer);
+    }
+    for (size_t i = 0; i < count; i++)
+        add_other(v, aggregates[i].by_tags ? "decision" : "aggregate",
+                  aggregates[i].name, NULL, 0);
+    for (size_t i = 0; i < types->count; i++)
+        add_other(v, "event type", types->items[i].name, NULL, 0);
+    for (size_t i = 0; i < queries->count; i++)
+        add_other(v, "query", queries->items[i].name, NULL, 0);
+    for (size_t i = 0; i < schedules->count; i++) {
+        const struct schedule_declaration *s = &schedules->items[i];
+        const bool renamed = s->renamed_from != NULL;
+        const struct text former = renamed ? text_of(s->renamed_from)
+                                           : TEXT_NONE;
+
+        add_other(v, "schedule", s->name, &former, renamed);
+    }
+}
+
+static void add_connections(const struct script *script,
+                            struct script_version *v)
+{
+    const struct publishers *publishers = script_publishers(script);
+    const struct inbox_declarations *inboxes = script_inboxes(script);
+    const struct source_declarations *sources = script_sources(script);
+
+    for (size_t i = 0; i < publishers->count; i++)
+        add_other(v, "publisher", publishers->items[i].name, NULL, 0);
+    /* An outbox has one entry for each of its routes. */
+    for (size_t i = 0; i < publishers->noutboxes; i++)
+        if (find(&v->others, "outbox", publishers->outboxes[i].name) == NULL)
+            add_other(v, "outbox", publishers->outboxes[i].name, NULL, 0);
+    for (size_t i = 0; i < inboxes->count; i++)
+        add_other(v, "inbox", inboxes->items[i].name,
+                  inboxes->items[i].renamed_from,
+                  inboxes->items[i].nrenamed_from);
+    for (size_t i = 0; i < sources->count; i++)
+        add_other(v, "source", sources->items[i].text[SOURCE_NAME], NULL, 0);
 }
 
 void script_version_of(const struct script *script,
                        struct script_version *version)
 {
     const struct source_digest *files = script_files(script, &version->nfiles);
-    const struct declaration *declarations = script_declarations(
-        script, &version->nconsumers);
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
     struct arena *arena = &version->arena;
 
     memcpy(version->hash, script_version(script), sizeof(version->hash));
@@ -36,37 +125,27 @@ void script_version_of(const struct script *script,
         version->files[i] = files[i];
         version->files[i].file = clean_name(arena, files[i].file);
     }
-    version->consumers = arena_alloc(arena, (version->nconsumers + 1) *
-                                                sizeof(*version->consumers));
-    for (size_t i = 0; i < version->nconsumers; i++) {
-        version->consumers[i] = (struct script_version_consumer){
-            .kind = declaration_kind_word(declarations[i].kind),
-            .name = arena_string(arena, text_of(declarations[i].name)),
-            .fingerprint = declarations[i].fingerprint,
-        };
+    for (const struct declaration *d = list; d < list + count; d++) {
+        struct script_version_item *item = add_item(
+            arena, &version->consumers, declaration_kind_word(d->kind),
+            text_of(d->name));
+
+        item->fingerprint = d->fingerprint;
         /* The summary of a reload must not report an edited job here. */
-        if (declarations[i].own_code[0] != '\0')
-            memcpy(version->consumers[i].fingerprint.part[FINGERPRINT_CODE],
-                   declarations[i].own_code, sizeof(declarations[i].own_code));
-        for (size_t f = 0; f < declarations[i].nrenamed_from; f++)
-            add_former(arena, &version->consumers[i],
-                       declarations[i].renamed_from[f]);
+        if (d->own_code[0] != '\0')
+            memcpy(item->fingerprint.part[FINGERPRINT_CODE], d->own_code,
+                   sizeof(d->own_code));
+        for (size_t f = 0; f < d->nrenamed_from; f++)
+            add_former(arena, item, d->renamed_from[f]);
     }
+    add_models(script, version);
+    add_connections(script, version);
 }
 
 void script_version_free(struct script_version *version)
 {
     arena_free(&version->arena);
     *version = (struct script_version){.nfiles = 0};
-}
-
-const struct script_version_consumer *
-script_version_consumer(const struct script_version *version, const char *name)
-{
-    for (size_t i = 0; i < version->nconsumers; i++)
-        if (strcmp(version->consumers[i].name, name) == 0)
-            return &version->consumers[i];
-    return NULL;
 }
 
 /* --- differences ---------------------------------------------------------- */
@@ -107,52 +186,56 @@ static size_t add_files(const struct script_version *from,
     return count;
 }
 
-/* Returns the consumer that `name` became through renamed_from, or NULL. */
-static const struct script_version_consumer *
-successor(const struct script_version *from, const struct script_version *to,
+/* Returns the item that `name` became through renamed_from, or NULL. */
+static const struct script_version_item *
+successor(const struct script_version_list *from,
+          const struct script_version_list *to, const char *kind,
           const char *name)
 {
-    for (size_t i = 0; i < to->nconsumers; i++)
-        for (size_t f = 0; f < to->consumers[i].nformer; f++)
-            if (strcmp(to->consumers[i].former[f], name) == 0 &&
-                script_version_consumer(from, to->consumers[i].name) == NULL)
-                return &to->consumers[i];
+    for (size_t i = 0; i < to->count; i++)
+        for (size_t f = 0; f < to->items[i].nformer; f++)
+            if (strcmp(to->items[i].former[f], name) == 0 &&
+                (kind == NULL || strcmp(to->items[i].kind, kind) == 0) &&
+                find(from, kind, to->items[i].name) == NULL)
+                return &to->items[i];
     return NULL;
 }
 
-static bool was_renamed(const struct script_version *from,
-                        const struct script_version_consumer *consumer)
+static bool was_renamed(const struct script_version_list *from,
+                        const char *kind,
+                        const struct script_version_item *item)
 {
-    for (size_t f = 0; f < consumer->nformer; f++)
-        if (script_version_consumer(from, consumer->former[f]) != NULL)
+    for (size_t f = 0; f < item->nformer; f++)
+        if (find(from, kind, item->former[f]) != NULL)
             return true;
     return false;
 }
 
-static void add_consumers(const struct script_version *from,
-                          const struct script_version *to, struct buffer *out)
+/* With `by_kind`, items of different kinds may share a name. */
+static void add_items(const struct script_version_list *from,
+                      const struct script_version_list *to, bool by_kind,
+                      struct buffer *out, size_t *count)
 {
-    size_t count = 0;
+    for (size_t i = 0; i < to->count; i++) {
+        const struct script_version_item *new = &to->items[i];
+        const char *kind = by_kind ? new->kind : NULL;
+        const struct script_version_item *old = find(from, kind, new->name);
 
-    for (size_t i = 0; i < to->nconsumers; i++) {
-        const struct script_version_consumer *new = &to->consumers[i];
-        const struct script_version_consumer *old = script_version_consumer(
-            from, new->name);
-
-        if (old == NULL && !was_renamed(from, new))
-            add_change(out, &count, new->kind, new->name, "added");
+        if (old == NULL && !was_renamed(from, kind, new))
+            add_change(out, count, new->kind, new->name, "added");
         else if (old != NULL &&
                  !fingerprint_equal(&old->fingerprint, &new->fingerprint))
-            add_change(out, &count, new->kind, new->name, "changed");
+            add_change(out, count, new->kind, new->name, "changed");
     }
-    for (size_t i = 0; i < from->nconsumers; i++) {
-        const struct script_version_consumer *old = &from->consumers[i];
-        const struct script_version_consumer *new = successor(from, to,
-                                                              old->name);
+    for (size_t i = 0; i < from->count; i++) {
+        const struct script_version_item *old = &from->items[i];
+        const char *kind = by_kind ? old->kind : NULL;
+        const struct script_version_item *new;
 
-        if (script_version_consumer(to, old->name) != NULL)
+        if (find(to, kind, old->name) != NULL)
             continue;
-        add_change(out, &count, old->kind, old->name,
+        new = successor(from, to, kind, old->name);
+        add_change(out, count, old->kind, old->name,
                    new != NULL ? "renamed" : "removed");
         if (new != NULL)
             buffer_printf(out, " to '%s'", new->name);
@@ -163,30 +246,46 @@ void script_version_changes(const struct script_version *from,
                             const struct script_version *to, struct buffer *out)
 {
     static const struct script_version nothing;
-    struct buffer consumers = BUFFER_EMPTY;
-    size_t files;
+    struct buffer items = BUFFER_EMPTY;
+    size_t files, count = 0;
 
     if (from == NULL)
         from = &nothing;
     buffer_append_string(out, "");
     files = add_files(from, to, out);
-    add_consumers(from, to, &consumers);
-    if (consumers.len > 0)
-        buffer_printf(out, "%s%s", files > 0 ? "; " : "", consumers.data);
-    buffer_free(&consumers);
+    add_items(&from->consumers, &to->consumers, false, &items, &count);
+    add_items(&from->others, &to->others, true, &items, &count);
+    if (items.len > 0)
+        buffer_printf(out, "%s%s", files > 0 ? "; " : "", items.data);
+    buffer_free(&items);
 }
 
 /* --- as JSON
  * -------------------------------------------------------------------------- */
 
 /* Consumers that cannot be rebuilt, such as listeners, have no fingerprint. */
-static bool has_fingerprint(const struct script_version_consumer *consumer)
+static bool has_fingerprint(const struct script_version_item *consumer)
 {
     return consumer->fingerprint.part[0][0] != '\0';
 }
 
+static void write_other(const struct script_version_item *item,
+                        struct buffer *out)
+{
+    buffer_append_char(out, '[');
+    json_write_string(out, text_of(item->kind));
+    buffer_append_char(out, ',');
+    json_write_string(out, text_of(item->name));
+    for (size_t f = 0; f < item->nformer; f++) {
+        buffer_append_char(out, ',');
+        json_write_string(out, text_of(item->former[f]));
+    }
+    buffer_append_char(out, ']');
+}
+
 /* {"hash":"...","files":{"handlers/a.lua":"DIGEST"},"consumers":{"NAME":"KIND
- * SOURCES KEY SHAPE CODE","LISTENER":"KIND"},"renamed":{"FORMER":"NAME"}} */
+ * SOURCES KEY SHAPE CODE","LISTENER":"KIND"},"renamed":{"FORMER":"NAME"},
+ * "others":[["KIND","NAME","FORMER"]]} */
 void script_version_write(const struct script_version *version,
                           struct buffer *out)
 {
@@ -204,8 +303,8 @@ void script_version_write(const struct script_version *version,
     }
     buffer_append_string(out, "},\"consumers\":{");
     first = true;
-    for (size_t i = 0; i < version->nconsumers; i++) {
-        const struct script_version_consumer *c = &version->consumers[i];
+    for (size_t i = 0; i < version->consumers.count; i++) {
+        const struct script_version_item *c = &version->consumers.items[i];
 
         buffer_clear(&line);
         buffer_append_string(&line, c->kind);
@@ -215,11 +314,17 @@ void script_version_write(const struct script_version *version,
     }
     buffer_append_string(out, "},\"renamed\":{");
     first = true;
-    for (size_t i = 0; i < version->nconsumers; i++)
-        for (size_t f = 0; f < version->consumers[i].nformer; f++)
-            json_member_string(out, &first, version->consumers[i].former[f],
-                               version->consumers[i].name);
-    buffer_append_string(out, "}}");
+    for (size_t i = 0; i < version->consumers.count; i++)
+        for (size_t f = 0; f < version->consumers.items[i].nformer; f++)
+            json_member_string(out, &first,
+                               version->consumers.items[i].former[f],
+                               version->consumers.items[i].name);
+    buffer_append_string(out, "},\"others\":[");
+    for (size_t i = 0; i < version->others.count; i++) {
+        buffer_append_string(out, i > 0 ? "," : "");
+        write_other(&version->others.items[i], out);
+    }
+    buffer_append_string(out, "]}");
     buffer_free(&line);
 }
 
@@ -252,22 +357,16 @@ static bool take_file(struct script_version *version, struct text name,
 static bool take_consumer(struct script_version *version, struct text name,
                           struct json_value value)
 {
-    struct script_version_consumer *consumer;
+    struct script_version_item *consumer;
     char line[sizeof(struct fingerprint) + 64];
     char *word, *rest;
 
     if (!take_text(value, line, sizeof(line)))
         return false;
-    version->consumers = arena_grow(&version->arena, version->consumers,
-                                    version->nconsumers,
-                                    sizeof(*version->consumers));
-    consumer = &version->consumers[version->nconsumers++];
-    *consumer = (struct script_version_consumer){
-        .name = arena_string(&version->arena, name)};
     word = strtok_r(line, " ", &rest);
     if (word == NULL)
         return false;
-    consumer->kind = arena_string(&version->arena, text_of(word));
+    consumer = add_item(&version->arena, &version->consumers, word, name);
     word = strtok_r(NULL, " ", &rest);
     if (word == NULL)
         return true;
@@ -286,17 +385,35 @@ static bool take_former(struct script_version *version, struct text name,
                         struct json_value value)
 {
     struct buffer text = BUFFER_EMPTY;
-    const struct script_version_consumer *found;
+    struct script_version_item *found;
 
     if (value.kind != JSON_STRING)
         return false;
     json_decode_string(value, &text);
-    found = script_version_consumer(version, buffer_text(&text).data);
+    found = find(&version->consumers, NULL, buffer_text(&text).data);
     if (found != NULL)
-        add_former(&version->arena,
-                   &version->consumers[found - version->consumers], name);
+        add_former(&version->arena, found, name);
     buffer_free(&text);
     return found != NULL;
+}
+
+static bool take_others(struct script_version *version, struct json_value list)
+{
+    struct json_members items = json_members_of(list);
+    struct json_value value;
+
+    if (list.kind != JSON_ARRAY)
+        return false;
+    while (json_items_next(&items, &value)) {
+        size_t count;
+        const struct text *words = manifest_list_read(
+            arena_string(&version->arena, value.raw), &version->arena, &count);
+
+        if (count < 2)
+            return false;
+        add_other(version, words[0].data, words[1].data, words + 2, count - 2);
+    }
+    return true;
 }
 
 static bool take_all(struct script_version *version, struct json_value object,
@@ -326,6 +443,8 @@ static bool take_member(struct script_version *version, struct text name,
         return take_all(version, value, take_consumer);
     if (text_equal(name, TEXT_LITERAL("renamed")))
         return take_all(version, value, take_former);
+    if (text_equal(name, TEXT_LITERAL("others")))
+        return take_others(version, value);
     return false;
 }
 

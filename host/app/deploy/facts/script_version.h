@@ -11,12 +11,17 @@
 #include "engine/rows/fingerprint.h"
 #include "script/script.h"
 
-struct script_version_consumer {
+struct script_version_item {
     const char *kind; /* for example "projection" */
     const char *name;
     const char **former; /* the names in renamed_from */
     size_t nformer;
-    struct fingerprint fingerprint;
+    struct fingerprint fingerprint; /* only consumers have one */
+};
+
+struct script_version_list {
+    struct script_version_item *items;
+    size_t count;
 };
 
 /** All data lives in the arena. Free with script_version_free. */
@@ -25,8 +30,8 @@ struct script_version {
     char hash[DIGEST_LEN + 1];
     struct source_digest *files; /* sorted by name */
     size_t nfiles;
-    struct script_version_consumer *consumers; /* in the scripts' order */
-    size_t nconsumers;
+    struct script_version_list consumers; /* in the scripts' order */
+    struct script_version_list others;    /* all other declarations */
 };
 
 /** Fills `version`, which must be zeroed. */
@@ -48,10 +53,6 @@ void script_version_write(const struct script_version *version,
 enum status script_version_read(struct text json,
                                 struct script_version *version,
                                 struct diag *diag) MUST_CHECK;
-
-/** Finds a consumer by name, or returns NULL. */
-const struct script_version_consumer *
-script_version_consumer(const struct script_version *version, const char *name);
 
 /** Number of hash characters shown to users. */
 #define SCRIPT_VERSION_SHOWN 8
