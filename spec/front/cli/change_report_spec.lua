@@ -1,5 +1,6 @@
 -- What the tools say about changed projections.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
@@ -52,6 +53,46 @@ dialect.each(function(database)
       local out = app:expect(2, "diff", "p").out
       assert.matches('day: "2020%-01%-01" %-> "2024%-02%-29".*n: 5 %-> 1', out)
       app:fails(3, "read", "p", "A", "--materialize")
+    end)
+
+    local function handle_more()
+      app:write("handlers/p.lua", [[local m = require "moontide"
+        local function set(s) s.n = 2 end
+        return m.projection "p" { fields = { n = m.types.integer() }, on = { Put = set, Fix = set, Undo = set } }]])
+      app:append { { aggregate_id = "A", type = "Fix" } }
+      assert.not_matches("note:", app:ok("rebuild", "p"))
+      run()
+      number(1)
+    end
+
+    for _, words in ipairs { { "rebuild", "p" }, { "rebuild", "p", "--side-by-side" } } do
+      local command = table.concat(words, " ")
+
+      it(command .. " names the event types that lose their effect", function()
+        handle_more()
+        assert.matches("\nnote: these scripts no longer handle 'Fix', 'Undo', so stored events of those types have no "
+          .. "effect on the rebuilt rows\n$", app:ok(unpack(words)))
+        assert.not_matches("note:", app:ok(unpack(words)))
+      end)
+
+      it(command .. " says that it waits for a reload only if the hosts have other scripts #wide", function()
+        app:configure "partitions = 2, reload = { watch = false }"
+        local host = await.running(app, "run", "--workers", "1")
+        finally(function() host:stop() end)
+        process.wait_until(function() return #app:json "status".consumers[1].owners > 0 end, 30, "the leases")
+        declare("total = t.text()", "s.total = 'x'")
+        assert.matches("\nnote: the running hosts have other scripts, so the rebuild waits for `moontide reload`\n$",
+          app:ok(unpack(words)))
+        app:ok "reload"
+        assert.is_nil(app:json("rebuild", "p", "--restart", words[3]).needs_reload)
+      end)
+    end
+
+    it("rebuild knows the former event types after a host has started with the new scripts", function()
+      handle_more()
+      app:moontide("run", "--until-idle", "--workers", "0")
+      assert.equal("HALTED", application.json.decode(app:moontide("status", "--json").out).consumers[1].state)
+      assert.same({ "Fix", "Undo" }, { unpack(app:json("rebuild", "p").dropped_types) })
     end)
 
     it("rebuild --wait fails if a message failed #wide", function()

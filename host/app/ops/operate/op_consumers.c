@@ -393,6 +393,11 @@ static void rebuild_members(struct result *r, const void *value)
     result_integer_if(r, "keys?", by_key, report->rebuilt.keys);
     result_integer_if(r, "absent?", by_key, report->rebuilt.absent);
     result_integer_if(r, "skipped?", by_key, report->rebuilt.skipped);
+    if (result_if(r, rebuilt->notes.ndropped > 0))
+        result_texts(r, "dropped_types?", rebuilt->notes.dropped,
+                     rebuilt->notes.ndropped);
+    if (result_if(r, rebuilt->notes.needs_reload))
+        result_bool(r, "needs_reload?", true);
     if (by_key || report->side_by_side)
         return;
     result_string(r, "state_before?", consumer_state_word(result->was));
@@ -409,6 +414,9 @@ static void rebuild_members(struct result *r, const void *value)
 static enum status run_rebuild(struct op_call *call, struct diag *diag)
 {
     struct op_rebuilt *result = op_data(call, sizeof(*result));
+    const struct rebuild_order *order = &result->order;
+    struct rebuild_notes notes = {.ndropped = 0};
+    enum status status = STATUS_OK;
 
     result->order = (struct rebuild_order){
         .consumer = op_text(call, "consumer"),
@@ -421,8 +429,14 @@ static enum status run_rebuild(struct op_call *call, struct diag *diag)
         .finish = op_flag(call, "finish"),
         .keep_us = op_integer(call, "keep"),
     };
-    return rebuild_run(call->context.app, &result->order, &result->report,
-                       diag);
+    if (order->keys == NULL && !order->cancel && !order->finish)
+        status = rebuild_notes_read(call->context.app, order->consumer,
+                                    &call->arena, &notes, diag);
+    if (status == STATUS_OK)
+        status = rebuild_run(call->context.app, order, &result->report, diag);
+    if (status == STATUS_OK && result->report.result.changed)
+        result->notes = notes;
+    return status;
 }
 
 const struct op op_consumers[] = {

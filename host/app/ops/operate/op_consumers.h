@@ -5,6 +5,7 @@
 #ifndef HOST_APP_OPS_OPERATE_OP_CONSUMERS_H
 #define HOST_APP_OPS_OPERATE_OP_CONSUMERS_H
 
+#include "app/deploy/facts/rebuild_notes.h"
 #include "app/ops/ops.h"
 #include "app/rebuild/rebuild_run.h"
 
@@ -16,6 +17,7 @@ enum { OP_STATUS, OP_CONSUMERS_SHOW };
 struct op_rebuilt {
     struct rebuild_order order;
     struct rebuild_report report;
+    struct rebuild_notes notes; /* empty unless a rebuild has started */
 };
 
 #endif

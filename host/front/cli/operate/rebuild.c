@@ -106,6 +106,26 @@ static void print_sentence(struct buffer *out,
         buffer_printf(out, "; its table was %s", report->table);
 }
 
+static void print_notes(struct buffer *out, const struct rebuild_notes *notes)
+{
+    if (notes->ndropped > 0) {
+        buffer_append_string(out, "note: these scripts no longer handle ");
+        for (size_t i = 0; i < notes->ndropped; i++) {
+            buffer_append_string(out, i > 0 ? ", '" : "'");
+            output_safe(out, notes->dropped[i]);
+            buffer_append_char(out, '\'');
+        }
+        buffer_printf(out,
+                      ", so stored events of %s have no effect on the rebuilt "
+                      "rows\n",
+                      notes->ndropped == 1 ? "that type" : "those types");
+    }
+    if (notes->needs_reload)
+        buffer_append_string(out, "note: the running hosts have other scripts, "
+                                  "so the rebuild waits for `moontide "
+                                  "reload`\n");
+}
+
 static void print_result(struct cli *cli, const struct op_call *call)
 {
     const struct op_rebuilt *result = call->data;
@@ -116,6 +136,7 @@ static void print_result(struct cli *cli, const struct op_call *call)
         print_sentence(&line, &result->order, &result->report);
         output_safe(&out, buffer_text(&line));
         buffer_append_char(&out, '\n');
+        print_notes(&out, &result->notes);
     }
     fwrite(buffer_text(&out).data, 1, out.len, cli->out);
     buffer_free(&line);

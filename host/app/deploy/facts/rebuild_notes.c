@@ -1,0 +1,89 @@
+#include "app/deploy/facts/rebuild_notes.h"
+
+#include "app/declared_consumer.h"
+#include "app/deploy/facts/type_change.h"
+#include "sql_statements.h"
+
+/* The fingerprint names the declaration that wrote the rows. The predecessor
+ * does not, once a host has started with scripts that halt the projection. */
+static enum status read_dropped(const struct state_table *state,
+                                const struct declaration *d,
+                                const struct consumer_row *row,
+                                struct arena *arena,
+                                struct rebuild_notes *notes, struct diag *diag)
+{
+    char key[sizeof(MANIFEST_TYPES) + FINGERPRINT_PART_MAX];
+    const char *entry;
+    const struct text *types;
+    size_t count;
+    enum status status;
+
+    (void)snprintf(key, sizeof(key), MANIFEST_TYPES "%.*s",
+                   (int)strcspn(row->fingerprint, ","), row->fingerprint);
+    status = manifest_read_entry(state, d->name, key, arena, &entry, diag);
+    if (status != STATUS_OK || entry == NULL)
+        return status;
+    types = manifest_list_read(entry, arena, &count);
+    notes->dropped = arena_alloc(arena, (count + 1) * sizeof(*types));
+    for (size_t i = 0; i < count; i++)
+        if (!type_change_handles(d, types[i]))
+            notes->dropped[notes->ndropped++] = types[i];
+    return STATUS_OK;
+}
+
+/* Only the owner's version runs a consumer. During a side-by-side rebuild, its
+ * hosts can also have the next version, which the manifest then names. */
+static enum status read_hosts(const struct state_table *state,
+                              const struct declaration *d, struct arena *arena,
+                              struct rebuild_notes *notes, struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    struct owner owner;
+    const char *deployed = NULL;
+    int64_t hosts = 0;
+    bool found;
+    enum status status = owner_read(state->db, &name, &owner, diag);
+
+    if (status != STATUS_OK || owner_allows(&owner, d->version))
+        return status;
+    status = manifest_read_entry(state, d->name, MANIFEST_VERSION, arena,
+                                 &deployed, diag);
+    if (status == STATUS_OK &&
+        (deployed == NULL || strcmp(deployed, d->version) != 0))
+        status = db_query_int64(
+            state->db,
+            SQL(CONSUMER_HOSTS, db_string(name.type), db_string(name.name)),
+            &hosts, &found, diag);
+    notes->needs_reload = hosts > 0;
+    return status;
+}
+
+enum status rebuild_notes_read(struct application *app, const char *consumer,
+                               struct arena *arena, struct rebuild_notes *notes,
+                               struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, consumer};
+    const struct declaration *d;
+    struct consumer_row row = {.exists = false};
+    struct state_table state;
+    struct diag ignored; /* the rebuild reports an unknown name */
+    enum status status;
+
+    *notes = (struct rebuild_notes){.ndropped = 0};
+    if (declared_consumer_find(app, consumer, &d, &ignored) != STATUS_OK ||
+        !declaration_is_projection(d))
+        return STATUS_OK;
+    status = db_begin_read(app->db, diag);
+    if (status == STATUS_OK)
+        status = registry_read(app->db, &name, &row, diag);
+    if (status == STATUS_OK && row.exists && row.has_fingerprint &&
+        registry_verdict(&row, &d->fingerprint) != FINGERPRINT_EQUAL) {
+        status = state_table_open(&state, app->db, &app->settings->names, diag);
+        if (status == STATUS_OK)
+            status = read_dropped(&state, d, &row, arena, notes, diag);
+        if (status == STATUS_OK)
+            status = read_hosts(&state, d, arena, notes, diag);
+    }
+    db_rollback(app->db);
+    return status;
+}
