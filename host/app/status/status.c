@@ -336,6 +336,7 @@ static enum status read_all(struct status_reading *reading, struct diag *diag)
     static const struct step last[] = {
         {.read = status_plan_failing, .whole = true},
         {.read = check_server, .whole = true},
+        {.read = status_scripts_compare, .needs = UNREAD_SCRIPTS},
         {.read = NULL},
     };
     struct status_report *report = reading->report;

@@ -315,6 +315,7 @@ struct status_request {
     const struct status_report *before;
     bool lacks_names; /* first_names_read has not seen the scripts */
     bool checks_disk; /* even if no consumer is stalled */
+    bool local_files; /* the scripts are a folder's, and not a host's */
 };
 
 /**

@@ -85,7 +85,8 @@
     X(ERASURE_OPEN, "erasure_open")                                            \
     X(TABLE_GROWTH, "table_growth")                                            \
     X(LONG_TRANSACTION, "long_transaction")                                    \
-    X(INDEXES_PENDING, "indexes_pending")
+    X(INDEXES_PENDING, "indexes_pending")                                      \
+    X(FILES_DIFFER, "files_differ")
 
 /** A report also repeats findings of the plan. They come first, so that each
  * has the value of its enum change. */

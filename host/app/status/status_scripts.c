@@ -1,5 +1,6 @@
 #include "app/status/status_scripts.h"
 
+#include "app/deploy/facts/release.h"
 #include "app/deploy/facts/script_record.h"
 #include "app/deploy/facts/script_version.h"
 #include "app/status/status_word.h"
@@ -69,6 +70,49 @@ enum status status_scripts_read(struct status_reading *reading,
             report->scripts[running++] = report->scripts[i];
     report->nscripts = running;
     return status;
+}
+
+static bool all_hosts_run(const struct status_report *report,
+                          const char *version)
+{
+    for (size_t i = 0; i < report->nscripts; i++)
+        if (strcmp(report->scripts[i].version, version) != 0)
+            return false;
+    return report->nscripts > 0;
+}
+
+enum status status_scripts_compare(struct status_reading *reading,
+                                   struct diag *diag)
+{
+    struct status_report *report = reading->report;
+    const struct script *script = reading->script;
+    struct manifest manifest;
+    struct release release;
+    const char *deployed;
+    enum status status;
+
+    /* Hosts may run these files before their rollback is recorded. */
+    if (!reading->request->local_files || script == NULL ||
+        all_hosts_run(report, script_version(script)))
+        return STATUS_OK;
+    status = manifest_read(&report->state, &report->arena, &manifest, diag);
+    if (status == STATUS_OK)
+        status = release_read(&report->state, &manifest, script, &report->arena,
+                              &release, diag);
+    if (status != STATUS_OK)
+        return status;
+    deployed = release_deployed_version(&release);
+    if (deployed != NULL && strcmp(deployed, script_version(script)) != 0)
+        status_word_say(
+            report, false, CODE_FILES_DIFFER,
+            "these files (version %.*s) differ from the scripts that were "
+            "deployed last (version %.*s), and this report describes what "
+            "would happen with these files; run `moontide status` with the "
+            "deployed files, or `moontide plan` to see what deploying these "
+            "would do",
+            SCRIPT_VERSION_SHOWN, script_version(script), SCRIPT_VERSION_SHOWN,
+            deployed);
+    return STATUS_OK;
 }
 
 void status_scripts_problems(struct status_report *report)

@@ -11,6 +11,11 @@
 enum status status_scripts_read(struct status_reading *reading,
                                 struct diag *diag) MUST_CHECK;
 
+/** Adds a note if the local files are not the scripts that were deployed last.
+ * It needs report->scripts. */
+enum status status_scripts_compare(struct status_reading *reading,
+                                   struct diag *diag) MUST_CHECK;
+
 /** Adds a problem for each host that has refused the saved scripts. */
 void status_scripts_problems(struct status_report *report);
 

@@ -26,4 +26,53 @@ dialect.each(function(database)
       "SELECT count(*), min(version) FROM SCRIPT_VERSIONS WHERE outcome = 'REFUSED' AND host_name <> '-'")
     assert.equal("00", app.db:value "SELECT version FROM SCRIPT_VERSIONS WHERE host_name = '-'")
   end)
+
+  describe("status", function()
+    local app
+
+    before_each(function() app = application.new { database = database, config = "reload = { watch = false }" } end)
+    after_each(function() app:close() end)
+
+    local function write(folder, fields, name)
+      app:write(folder .. "/handlers/p.lua", ([[local m = require "moontide"
+        return m.projection "%s" { fields = { %s }, on = { A = function() end } }]]):format(name or "totals", fields))
+      app:write(folder .. "/moontide.conf.lua", app:read "moontide.conf.lua")
+    end
+    local function on(folder, ...) return "--config", folder .. "/moontide.conf.lua", ... end
+    local function differs(folder, ...)
+      local codes = table.concat(application.json.decode(app:ok(on(folder, "status", "--json", ...))).note_codes, " ")
+      return codes:find("status/files_differ", 1, true) ~= nil
+    end
+    local N, WIDER = "n = m.types.integer()", "n = m.types.integer(), more = m.types.integer()"
+
+    it("first says that the files are not the deployed ones, with and without a host", function()
+      write("old", N)
+      write("new", WIDER)
+      app:ok(on("old", "run", "--until-idle"))
+      assert.same({ false, true }, { differs "old", differs "new" })
+      app:ok(on("new", "rebuild", "totals"))
+      await.running(app, on("new", "run", "--workers", "1"))
+      local text = app:ok(on("old", "status"))
+      local version = text:match "^note: these files [^\n]* deployed last %(version (.-)%)[^\n]*\nproblem: "
+      assert.equal(assert(text:match "\nscripts (%S+) running on", text), version, text)
+      assert.same({ true, true, false }, { differs "old", differs("old", "totals"), differs "new" })
+    end)
+
+    it("has no such note for a copy, another application, a first deployment or a finished rollback", function()
+      write("old", N)
+      write("copy", N)
+      write("new", N .. " --[=[ edited ]=]")
+      write("other", N, "others")
+      app:ok(on("old", "schema", "upgrade"))
+      assert.is_false(differs "old")
+      app:ok(on("old", "run", "--until-idle"))
+      assert.same({ false, false }, { differs "copy", differs "other" })
+      app:ok(on("other", "run", "--until-idle"))
+      assert.same({ false, false }, { differs "old", differs "other" })
+      app:ok(on("new", "run", "--until-idle"))
+      assert.is_true(differs "old")
+      app:ok(on("old", "run", "--until-idle"))
+      assert.same({ false, true }, { differs "old", differs "new" })
+    end)
+  end)
 end)

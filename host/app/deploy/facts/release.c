@@ -93,6 +93,14 @@ static int64_t first_number(const struct release *release, int64_t number)
     return number;
 }
 
+const char *release_deployed_version(const struct release *release)
+{
+    for (size_t i = 0; i < release->count; i++)
+        if (number_of(release->all[i].value) == release->deployed)
+            return release->all[i].name;
+    return NULL;
+}
+
 bool release_goes_back(const struct release *release, int64_t number)
 {
     return release->first > 0 && release->first < first_number(release, number);

@@ -29,6 +29,9 @@ enum status release_read(const struct state_table *state,
                          const struct script *script, struct arena *arena,
                          struct release *release, struct diag *diag) MUST_CHECK;
 
+/** The script version of `deployed`, or NULL if it is not recorded. */
+const char *release_deployed_version(const struct release *release);
+
 /** Whether the scripts were first deployed before those of release `number`. */
 bool release_goes_back(const struct release *release, int64_t number);
 

@@ -193,7 +193,8 @@ enum status cli_status(struct cli *cli, struct diag *diag)
         .app = &app,
         .request = {.consumer = cli->nargs > 0 ? cli->args[0] : NULL,
                     .lacks_names = true,
-                    .checks_disk = true},
+                    .checks_disk = true,
+                    .local_files = true},
         .stop = stop_on_signals(),
     };
     int64_t interval;

@@ -2,6 +2,7 @@
 
 #include "app/deploy/facts/script_version.h"
 #include "app/deploy/plan/plan.h"
+#include "app/status/status_code.h"
 #include "feature/archive/status_streams.h"
 #include "feature/inbox/status_inbox.h"
 #include "feature/jobs/status_jobs.h"
@@ -35,11 +36,16 @@ static void print_problems(FILE *out, bool color,
     buffer_free(&line);
 }
 
-static void print_notes(FILE *out, const struct status_report *report)
+/* The note about other files leads, because it qualifies all problems. */
+static void print_notes(FILE *out, const struct status_report *report,
+                        bool leading)
 {
+    const char *leader = status_code_name(CODE_FILES_DIFFER);
     struct buffer line = BUFFER_EMPTY;
 
     for (size_t i = 0; i < report->nnotes; i++) {
+        if ((strcmp(report->note_codes[i], leader) == 0) != leading)
+            continue;
         buffer_clear(&line);
         buffer_append_string(&line, "note: ");
         output_safe(&line, text_of(report->notes[i]));
@@ -490,8 +496,9 @@ void status_print(const struct status_report *report, bool alone, bool hints,
 {
     const struct status_jobs *jobs = status_jobs_of(report);
 
+    print_notes(out, report, true);
     print_problems(out, color, report);
-    print_notes(out, report);
+    print_notes(out, report, false);
     if (hints && report->nproblems + report->nnotes > 0)
         fprintf(out, CODES_HINT "\n",
                 report->nproblems > 0 ? report->problem_codes[0]
