@@ -6,6 +6,7 @@
 #include "app/status/status_word.h"
 #include "engine/rows/registry.h"
 #include "sql_statements.h"
+#include "store/schema/index_build.h"
 #include "store/schema/query_table.h"
 
 struct table_check {
@@ -127,6 +128,26 @@ static enum status take_holder(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
+/* Ending the builder would not help, because a host starts another. */
+static bool name_builder(const struct table_check *check)
+{
+    const struct index_build build = index_build_find(check->app->db,
+                                                      check->table);
+    const bool waits = build.awaited[0] != '\0';
+
+    if (build.session == 0)
+        return false;
+    check->consumer->table_in_use = true;
+    status_word_say(
+        check->report, false, CODE_TABLE_IN_USE,
+        "projection '%s' must change its table '%s', and cannot "
+        "while session %lld builds an index on it; %s%s%s",
+        check->consumer->name, check->table, (long long)build.session,
+        waits ? "the build waits for " : "wait for the build", build.awaited,
+        waits ? "; wait for that transaction, or end it" : "");
+    return true;
+}
+
 /* The note is optional, because a role may be denied the sessions. */
 static void name_holder(struct table_check check, const char *name)
 {
@@ -135,7 +156,8 @@ static void name_holder(struct table_check check, const char *name)
     struct diag ignored;
 
     check.table = name;
-    if (catalog_raw(db_dialect(app->db), SQL_TABLE_HOLDER).data != NULL)
+    if (!name_builder(&check) &&
+        catalog_raw(db_dialect(app->db), SQL_TABLE_HOLDER).data != NULL)
         (void)!db_rows_each(app->db, SQL(TABLE_HOLDER, table), take_holder,
                             &check, &ignored);
 }

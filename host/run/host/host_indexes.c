@@ -5,6 +5,7 @@
 #include "driver/db/db_script_watch.h"
 #include "run/host/host_parts.h"
 #include "run/host/index_builder.h"
+#include "store/schema/index_build.h"
 
 #include <strings.h>
 
@@ -28,6 +29,8 @@ struct host_indexes {
     int failures;
     struct diag error; /* of the last failure */
     struct backoff backoff;
+    struct index_build seen, logged; /* see log_wait */
+    int64_t seen_at;                 /* monotonic */
 };
 
 static enum status read_owed(struct host_indexes *own, struct diag *diag)
@@ -164,6 +167,39 @@ static bool gives_up(const struct host_indexes *own)
     return own->failures >= TRIES && !own->host->env.live;
 }
 
+static bool same_wait(const struct index_build *a, const struct index_build *b)
+{
+    return a->session == b->session && strcmp(a->awaited, b->awaited) == 0;
+}
+
+/* Every build waits briefly for ordinary transactions, so a wait is logged only
+ * if two checks in a row find it. */
+static void log_wait(struct host_indexes *own)
+{
+    struct application *app = own->host->app;
+    const struct index_build before = own->seen;
+
+    if (clock_monotonic() - own->seen_at < POLL_US)
+        return;
+    own->seen_at = clock_monotonic();
+    for (size_t i = 0; i < own->owed.count; i++) {
+        const char *table = own->owed.tables[i].name;
+
+        own->seen = index_build_find(app->db, table);
+        if (own->seen.awaited[0] == '\0')
+            continue;
+        if (same_wait(&own->seen, &before) &&
+            !same_wait(&own->seen, &own->logged)) {
+            log_write(&app->log, LOG_INFO, NULL,
+                      "the indexes of table %s wait for %s; they are created "
+                      "when it has ended",
+                      table, own->seen.awaited);
+            own->logged = own->seen;
+        }
+        return;
+    }
+}
+
 /* `ending`: a run until idle has nothing left to apply. */
 static enum status poll(struct host_indexes *own, bool ending,
                         struct diag *diag)
@@ -186,6 +222,8 @@ static enum status poll(struct host_indexes *own, bool ending,
             !gives_up(own))
             start(own, t);
     }
+    if (status == STATUS_OK && (own->builder != NULL || ending))
+        log_wait(own);
     return status;
 }
 

@@ -392,6 +392,41 @@ dialect.only("postgres", function(database)
     assert.equal("t", app.db:value("SELECT indisvalid FROM pg_index WHERE indexrelid = " .. first))
   end)
 
+  it("status names the transaction that delays a creation, also to another user", function()
+    owe(database, 1)
+    local url = add_user()
+    local backup, held = app.db:hold_snapshot(), delay()
+    app:configure "reload = { watch = false }"
+    local host = await.running(app, "run")
+    unfinished(host)
+    held.release()
+    await.state(host, "the wait for the backup", backup.blocks)
+    declare("", "plain = t.integer()")
+    local builder = app.db:value "SELECT pid FROM pg_stat_progress_create_index WHERE relid = 'totals'::regclass"
+    local expected = ("while session %s builds an index on it; the build waits for the transaction of session %s (psql)")
+      :format(builder, backup.said():match "session (%d+)")
+    for _, text in ipairs { app:ok "status", (app:ok("status", "--database", url)) } do
+      assert.matches(expected, text, 1, true)
+      assert.not_matches("keeps its transaction open", text)
+    end
+    backup.release()
+    finished(host)
+    held = delay()
+    await.state(host, "an ordinary holder", function() return app:ok("status"):find "keeps its transaction open" end)
+    held.release()
+  end)
+
+  it("a run until idle logs once which transaction its indexes wait for", function()
+    owe(database, 1)
+    local held = delay()
+    local run = app:start("run", "--until-idle")
+    local line = "the indexes of table totals wait for the transaction of session " .. held.said():match "session (%d+)"
+    await.logged(run, line)
+    process.pause(2500) -- two more checks
+    held.release()
+    assert.same({ 0, 1, ALL }, { run:wait(60).code, await.lines(run, line), indexed() })
+  end)
+
   it("a host behind a pooler creates the indexes that another one has left", function()
     owe(database, 1, "prepare = false")
     app:ok("run", "--until-idle")
