@@ -9,6 +9,8 @@
 #include "feature/jobs/job_past.h"
 #include "model/typed/job_store.h"
 
+#include <assert.h>
+
 #define KEPT_US (INT64_C(7) * 86400 * CLOCK_SECOND)
 
 /* --- opening -------------------------------------------------------------- */
@@ -360,6 +362,7 @@ enum status job_gaps_fill(const struct typed_env *env,
     struct job_gaps gaps = {.count = 0};
     enum status status = state_table_open(&state, env->db, env->names, diag);
 
+    assert(listener != NULL);
     if (status == STATUS_OK && state.writable)
         status = job_gap_store_read(env, &state, &gaps, diag);
     for (size_t i = 0; status == STATUS_OK && i < gaps.count; i++) {

@@ -21,8 +21,7 @@ static bool skip(struct text *rest, const char *word)
 {
     const size_t len = strlen(word);
 
-    if (rest->data == NULL || rest->len < len ||
-        memcmp(rest->data, word, len) != 0)
+    if (rest->len < len || memcmp(rest->data, word, len) != 0)
         return false;
     *rest = (struct text){rest->data + len, rest->len - len};
     return true;
