@@ -91,8 +91,10 @@ local function example_error(code, page)
   end
   local app = folder.new()
   for name, text in pairs(files) do app:write(name, text) end
+  local required = {}
+  for name in code:gmatch '%.%. env "([%w_]+)"' do required[name] = ("x"):rep(32) end
   local result = files["map.lua"] and app:moontide("append", "--map=map.lua", "--database=sqlite:m.db", { stdin = "" })
-    or app:moontide("check", "--quiet")
+    or app:moontide("check", "--quiet", { env = required })
   app:close()
   return result.code ~= 0 and result.err or nil
 end
