@@ -403,8 +403,8 @@ dialect.only("postgres", function(database)
     await.state(host, "the wait for the backup", backup.blocks)
     declare("", "plain = t.integer()")
     local builder = app.db:value "SELECT pid FROM pg_stat_progress_create_index WHERE relid = 'totals'::regclass"
-    local expected = ("while session %s builds an index on it; the build waits for the transaction of session %s (psql)")
-      :format(builder, backup.said():match "session (%d+)")
+    local expected = ("while session %s builds an index on it; the build waits for "
+      .. "the transaction of session %s (psql)"):format(builder, backup.said():match "session (%d+)")
     for _, text in ipairs { app:ok "status", (app:ok("status", "--database", url)) } do
       assert.matches(expected, text, 1, true)
       assert.not_matches("keeps its transaction open", text)
