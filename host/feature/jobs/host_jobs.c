@@ -51,9 +51,11 @@ static void add_listener(struct host_jobs *jobs, const struct declaration *d)
     const struct declaration *consumers = script_declarations(app->script,
                                                               &count);
     const struct job_lane_options options = {
-        .listener = {d, script_handler(app->script), app->db,
-                     declared_consumer_effects(app),
-                     app->settings->limit_time_us},
+        .listener = {.declaration = d,
+                     .handler = script_handler(app->script),
+                     .db = app->db,
+                     .effects = declared_consumer_effects(app),
+                     .time_limit = app->settings->limit_time_us},
         .lease_us = app->settings->lease_duration_us,
         .batch = app->settings->batch,
         .expires = job_calls_expire(d, consumers, count),
