@@ -287,8 +287,8 @@ static void scripts_cannot_change_the_session(void **state)
     };
     static const char *const good[] = {
         "INSERT INTO t SELECT 1, 'set_config(); -- INTO'",
-        "WITH x AS (INSERT INTO t VALUES (2, $$;COMMIT;$$) RETURNING a)"
-        " SELECT a FROM x",
+        ("WITH x AS (INSERT INTO t VALUES (2, $$;COMMIT;$$) RETURNING a)"
+         " SELECT a FROM x"),
         "(SELECT a FROM t) UNION (SELECT 5)",
         "/* a /* nested */ comment */ DELETE FROM t;  -- the end",
     };

@@ -177,7 +177,7 @@ static int world_open(void **state)
     w->env = (struct consumer_env){
         .db = f->db,
         .names = &f->names,
-        .topics = {{event_store_topic(f->store)}, 1},
+        .topics = {.list = {event_store_topic(f->store)}, .count = 1},
         .ids = &f->ids,
         .clock = &w->clock,
         .log = &w->log,
