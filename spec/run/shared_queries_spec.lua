@@ -30,7 +30,7 @@ dialect.each(function(database)
   for _, kind in ipairs { "sql_projection", "listener" } do
     describe(kind .. "s that run queries", function()
       local app, host, last
-      local SHARES = database.oracle and 0 or 1 -- on MySQL, each commits separately
+      local SHARES = (database.oracle or database.jdbc) and 0 or 1 -- there, each commits separately
 
       local function dead_letters()
         local names = {}

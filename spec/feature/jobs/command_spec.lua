@@ -195,8 +195,8 @@ dialect.each(function(database)
       assert.equal("a1 pending 0", rig.jobs())
     end)
 
-    -- SQLite has one writer at a time.
-    for _, types in ipairs(database.name == "sqlite" and {} or { "Said Checked", "Added Said Checked" }) do
+    -- A database with one writer has no such race.
+    for _, types in ipairs(database.one_writer and {} or { "Said Checked", "Added Said Checked" }) do
       it("follows from the current state after a lost race: " .. types, function()
         start(nil, { grants = { "os" }, limits = { time = "1m" } })
         local intrude = ("cd %s && mkdir once 2>/dev/null && %s --database %s command box B say %s >/dev/null"):format(
