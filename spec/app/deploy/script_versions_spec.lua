@@ -51,7 +51,10 @@ dialect.each(function(database)
       app:ok(on("old", "run", "--until-idle"))
       assert.same({ false, true }, { differs "old", differs "new" })
       app:ok(on("new", "rebuild", "totals"))
-      await.running(app, on("new", "run", "--workers", "1"))
+      local host = await.running(app, on("new", "run", "--workers", "1"))
+      await.state(host, "its version", function()
+        return app:ok(on("new", "status")):find "\nscripts %S+ running on"
+      end)
       local text = app:ok(on("old", "status"))
       local version = text:match "^note: these files [^\n]* deployed last %(version (.-)%)[^\n]*\nproblem: "
       assert.equal(assert(text:match "\nscripts (%S+) running on", text), version, text)
