@@ -31,6 +31,7 @@ MYSQL_OVERRIDES = {
     "spec/feature/jobs/delivery_spec.lua": "runs when its handler returns",
     "spec/feature/jobs/lock_spec.lua": "MySQL always waits",
     "spec/front/cli/status_activity_spec.lua": "names the session",
+    "spec/front/cli/test_databases_spec.lua": "have no tables when",
     "spec/model/saga/deadline_lock_spec.lua": "needs no privilege",
     "spec/model/saga/saga_steps_spec.lua": "keeps its correlation id",
     "spec/store/topic/compaction_spec.lua": "keeps the latest message",

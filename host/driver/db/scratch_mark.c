@@ -9,7 +9,8 @@
 struct scratch_mark {
     struct scratch_rows objects;
     uint64_t definition;
-    struct buffer probe; /* gives the statements that empty the database */
+    struct buffer probe;  /* gives the statements that empty the database */
+    struct buffer writes; /* its part that finds nothing in an unused one */
 };
 
 static enum status read_definition(struct db *db, uint64_t *sum,
@@ -52,6 +53,11 @@ enum status scratch_mark_take(struct db *db, struct scratch_mark **mark,
                                           &made->objects, diag);
 
     join(&made->objects, " UNION ALL ", &made->probe);
+    for (size_t i = 0; i < made->objects.count; i++)
+        if (*made->objects.items[i].name == '\0')
+            buffer_printf(&made->writes, "%s%s",
+                          made->writes.len > 0 ? " UNION ALL " : "",
+                          made->objects.items[i].text);
     if (status == STATUS_OK)
         status = scratch_sql_list(db, SQL(SCRATCH_OBJECTS), &made->objects,
                                   diag);
@@ -69,6 +75,7 @@ void scratch_mark_free(struct scratch_mark *mark)
         return;
     arena_free(&mark->objects.arena);
     buffer_free(&mark->probe);
+    buffer_free(&mark->writes);
     mem_free(mark);
 }
 
@@ -95,10 +102,11 @@ static enum status list_newer(const struct scratch_mark *mark, struct db *db,
 }
 
 /* Lists the statements that empty the recorded objects. */
-static enum status list_used(const struct scratch_mark *mark, struct db *db,
+static enum status list_used(const struct scratch_mark *mark,
+                             const struct buffer *query, struct db *db,
                              struct scratch_rows *rows, struct diag *diag)
 {
-    const struct db_sql probe = db_sql_make(buffer_text(&mark->probe), DB_HOST);
+    const struct db_sql probe = db_sql_make(buffer_text(query), DB_HOST);
     uint64_t definition;
     const enum status status = read_definition(db, &definition, diag);
 
@@ -133,7 +141,7 @@ enum status scratch_mark_restore(const struct scratch_mark *mark, struct db *db,
     if (status == STATUS_OK)
         status = run_all(db, &rows, diag);
     if (status == STATUS_OK)
-        status = list_used(mark, db, &rows, diag);
+        status = list_used(mark, &mark->probe, db, &rows, diag);
     if (status == STATUS_OK)
         status = run_all(db, &rows, diag);
     arena_free(&rows.arena);
@@ -147,7 +155,7 @@ enum status scratch_mark_drop_unused(const struct scratch_mark *mark,
     enum status status = list_newer(mark, db, &rows, diag);
 
     if (status == STATUS_OK && rows.count == 0)
-        status = list_used(mark, db, &rows, diag);
+        status = list_used(mark, &mark->writes, db, &rows, diag);
     if (status == STATUS_OK && rows.count == 0)
         status = run_all(db, &mark->objects, diag);
     arena_free(&rows.arena);

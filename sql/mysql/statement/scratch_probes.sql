@@ -1,5 +1,6 @@
 -- The host's table names need no escapes.
-SELECT probe FROM (
+-- The second column marks a probe that is no sign of a write, because MySQL resets every counter.
+SELECT probe, IF(step = 2, 'counter', '') FROM (
     SELECT @name(table_name) IN (SELECT @name(referenced_table_name)
                FROM information_schema.referential_constraints WHERE constraint_schema = DATABASE()) AS step,
            CONCAT('SELECT ''DELETE FROM ', @quoted(table_name), ''' FROM DUAL WHERE EXISTS (SELECT 1 FROM ',
