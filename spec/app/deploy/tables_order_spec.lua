@@ -53,7 +53,7 @@ dialect.each(function(database)
 
     it("report the mistake that keeps another file waiting, and leave no table", function()
       declare("a", "TABLE a (n INTEGER); CREATE INDEX IF NOT EXISTS of_b ON b (n);")
-      declare("b", "\nTABLE b (n INTEGER,);")
+      declare("b", "\nTABLE b (n INTEGER DEFAULT);")
       assert.matches("tables of 'b' (b.sql): " .. (has_lines and "line 2" or ""),
         app:fails(78, "run", "--until-idle"), 1, true)
       declare("b", "TABLE other (n INTEGER);")

@@ -30,7 +30,7 @@ dialect.each(function(database)
 
     --- Makes the job look as if another worker were running it.
     local function claim_elsewhere()
-      local expiry = database.name == "mysql" and "2999-01-01 00:00:00" or "2999-01-01T00:00:00.000000Z"
+      local expiry = database:moment "2999-01-01T00:00:00.000000Z"
       rig:query(("UPDATE MOONTIDE_JOBS SET status = 'running', due_at = '%s' WHERE status <> 'done'"):format(expiry))
     end
 
