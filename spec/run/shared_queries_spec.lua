@@ -4,7 +4,7 @@ local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local testing = require "moontide.testing"
 
--- A payload names a statement for a consumer to run before its query, and may replace that query.
+-- A payload names statements for a consumer to run before its query, and may replace that query.
 local SCRIPT = [[
 local m = require "moontide"
 local ran = {}
@@ -12,6 +12,10 @@ local function work(name, event, ctx)
   local asked, id = event.payload[name] or {}, event.position
   ran[id] = (ran[id] or "") .. name
   if asked.first then ctx:execute(asked.first) end
+  if asked.second then
+    ctx:query "SELECT count(*) AS v FROM seen"
+    ctx:update(asked.second)
+  end
   local query, saw = asked.query or "SELECT count(*) AS v FROM seen WHERE id = " .. id, nil
   assert(ctx:try(function() saw = ctx:query(query)[1].v end))
   assert(not asked.fail, "asked to fail")
@@ -81,6 +85,14 @@ dialect.each(function(database)
       it("charge a handler's error to its consumer alone", function()
         start()
         assert.same({ a = "0", c = "1" }, (append { b = { fail = true } }))
+        assert.same({ "b" }, dead_letters())
+      end)
+
+      it("keep no row that a failed handler wrote before or after a query", function()
+        start()
+        local lost = "INSERT INTO seen VALUES ('lost', 0, '', '')"
+        assert.same({ a = "0", c = "1" }, (append { b = { first = lost, second = lost, fail = true } }))
+        assert.same({}, host:query "SELECT name FROM seen WHERE id = 0")
         assert.same({ "b" }, dead_letters())
       end)
 

@@ -34,6 +34,13 @@ local ACTS = {
     ctx:query "SELECT 1"
     error "planned"
   end,
+  -- In a group, the query sends the first row before the savepoint that the update sets.
+  mixed = function(ctx)
+    ctx:execute "INSERT INTO done VALUES ('lost', 0, '')"
+    ctx:query "SELECT 1"
+    ctx:update "INSERT INTO done VALUES ('lost', 0, '')"
+    error "planned"
+  end,
 }
 local function act(asked, ctx) if asked then ACTS[asked](ctx) end end
 local function work(name, event, ctx)
@@ -66,11 +73,10 @@ return { $list }]], {
 })
 
 local READS = { "error", "query", "caught", "tried", "tried" }
-local WRITES = { "error", "query", "caught", "tried", "tried", "refused", "written", "sent" }
+local WRITES = { "error", "query", "caught", "tried", "tried", "refused", "written", "sent", "mixed" }
 local SUCCEEDS = { caught = true, tried = true }
 local host, expected, failed = kit.start(), {}, {}
 host:query "CREATE TABLE done (name VARCHAR(9) NOT NULL, n INTEGER, saw VARCHAR(99))"
-host.core:live()
 
 --- Appends an event, and predicts what each consumer sees of it.
 ---@param n integer
@@ -91,9 +97,14 @@ local function append(n, odds)
   kit.run()
 end
 
--- The first event shows that each consumer queries, so that none joins the group of those that do not.
-append(1, 0)
-for n = 2, 40 do append(n, kit.pick { 0, 0.05, 0.3 }) end
+-- After a failure, the members of its group commit alone for a while. A new host lets them share again.
+for first = 1, 61, 4 do
+  host = kit.start()
+  host.core:live()
+  -- A host's first event shows that each consumer queries, so that none joins the group of those that do not.
+  append(first, 0)
+  for n = first + 1, first + 3 do append(n, kit.pick { 0, 0.05, 0.3 }) end
+end
 
 for _, c in ipairs(consumers) do
   local rows = host:query("SELECT n, saw FROM done WHERE name = ? ORDER BY n", c.name)
