@@ -536,6 +536,29 @@ it("goes back with a reload of unchanged scripts only after the newer hosts have
     end)
 
     if database.name == "postgres" then
+      it("logs no stop when one old worker adopts a consumer while another waits to do so", function()
+        start("old", listener "Paid", "2")
+        await_owners(2)
+        start("new", listener("Paid", "Refunded"))
+        append "Refunded"
+        await_seen("Refunded", 20)
+        await_owners(1)
+        -- This weak lock lets the new host save its checkpoints, but delays each adoption.
+        local held = app.db:hold "BEGIN; SELECT 1 FROM CONSUMER_CHECKPOINTS FOR KEY SHARE;"
+        stop "new"
+        wait(function()
+          return number [[SELECT count(DISTINCT pid) FROM pg_locks WHERE cardinality(pg_blocking_pids(pid)) > 0
+            AND relation = 'CONSUMER_CHECKPOINTS'::regclass]] == 2
+        end)
+        local earlier = #hosts.old:err()
+        held.release()
+        append "Paid"
+        await_seen("Paid", 20)
+        await_owners(2)
+        assert.matches("continuing with this host's code", hosts.old:err(), earlier + 1)
+        assert.not_matches("has stopped", hosts.old:err(), earlier + 1)
+      end)
+
       it("finishes a run until idle whose consumer an old host adopts before the run has joined", function()
         start("old", listener "Paid")
         await_owners(1)

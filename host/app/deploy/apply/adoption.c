@@ -29,7 +29,9 @@
     "a running host has the scripts that were deployed last, but cannot run "  \
     "it with them; see that host's log, or run `moontide plan` there"
 
-enum outcome { KEPT, ADOPTED, UNEVEN };
+/* OVERTAKEN: another worker or a deployment changed the owner first, so the
+ * consumer may be running again. */
+enum outcome { KEPT, ADOPTED, UNEVEN, OVERTAKEN };
 
 static enum status watch_absence(struct application *app,
                                  const struct declaration *d,
@@ -179,10 +181,10 @@ static enum status adopt(const struct deployment *deployment,
     if (status == STATUS_OK)
         status = activations_begin(&all, d, 1, diag);
     activation = all.list;
-    if (status == STATUS_OK && owner_is(&activation->next, d->version) &&
-        !activation->lacks_step &&
-        owner_equal(&activation->former.owner, seen) &&
-        fits(&all, activation, abandoned)) {
+    if (status == STATUS_OK && !owner_equal(&activation->former.owner, seen)) {
+        *outcome = OVERTAKEN;
+    } else if (status == STATUS_OK && owner_is(&activation->next, d->version) &&
+               !activation->lacks_step && fits(&all, activation, abandoned)) {
         status = activate(&all, diag);
         if (status == STATUS_OK)
             status = db_commit(db, NULL, diag);
@@ -274,7 +276,7 @@ enum status adoption_try(struct application *app, const struct declaration *d,
                   activation.awaited.count > 0
                       ? " until an event arrives that only that code handles"
                       : "");
-    else if (status == STATUS_OK && abandoned)
+    else if (status == STATUS_OK && abandoned && outcome != OVERTAKEN)
         status = record_stop(&known, d, adoption, reason,
                              outcome == UNEVEN ? why.message : NULL, diag);
     activations_free(&known);
