@@ -10,53 +10,61 @@ local OWNERS = "FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER'"
 -- Only the owner of a reader's first partition searches for late rows, so it takes several to involve both workers.
 local READERS = 8
 
-local function readers(type)
-  local list = {}
+-- A reload that drops a type fences the old worker at once. One that only adds a type lets it keep running.
+local CHANGES = { { name = "replaces a type", types = { "New" } }, { name = "adds a type", types = { "Old", "New" } } }
+
+local function readers(types)
+  local list, handlers = {}, {}
+  for i, type in ipairs(types) do
+    handlers[i] = type .. ' = function(e, ctx) ctx:execute("INSERT INTO seen VALUES (?)", e.position) end'
+  end
   for i = 1, READERS do
-    list[i] = ([[moontide.listener "reader%d" { source = "table:shop", start = "beginning",
-      on = { %s = function(e, ctx) ctx:execute("INSERT INTO seen VALUES (?)", e.position) end } }]]):format(i, type)
+    list[i] = ('moontide.listener "reader%d" { source = "table:shop", start = "beginning", on = { %s } }')
+      :format(i, table.concat(handlers, ", "))
   end
   return table.concat(list, ",\n")
 end
 
 dialect.only("postgres", function(database)
-  it("a worker that awaits its reload passes no row of a new event type, and no late row", function()
-    local app = source.new(database, { host = database, config = CONFIG, others = readers "Old" })
-    finally(function() app:close() end)
-    app.db:execute "CREATE TABLE seen (id BIGINT);"
-    app:add { { "A", 1 }, { "A", 2 }, { "A", 3 } }
-    app.shop:execute "DELETE FROM events WHERE seq = 2;"
-    app:drain()
-    local host = await.running(app, "run", "--workers", "2")
-    await.value(host, app.db,
-      "SELECT count(DISTINCT (consumer_name, instance_id)), count(instance_id) FROM PARTITION_OWNERSHIP",
-      ("%d|%d"):format(2 * READERS, 4 * READERS))
+  for _, change in ipairs(CHANGES) do
+    it("a worker passes no new or late row while it awaits a reload that " .. change.name, function()
+      local app = source.new(database, { host = database, config = CONFIG, others = readers { "Old" } })
+      finally(function() app:close() end)
+      app.db:execute "CREATE TABLE seen (id BIGINT);"
+      app:add { { "A", 1 }, { "A", 2 }, { "A", 3 } }
+      app.shop:execute "DELETE FROM events WHERE seq = 2;"
+      app:drain()
+      local host = await.running(app, "run", "--workers", "2")
+      await.value(host, app.db,
+        "SELECT count(DISTINCT (consumer_name, instance_id)), count(instance_id) FROM PARTITION_OWNERSHIP",
+        ("%d|%d"):format(2 * READERS, 4 * READERS))
 
-    -- The supervisor stops after its order to the first worker, so the second one keeps the old scripts.
-    local before = app.db:value("SELECT max(loaded_at) " .. OWNERS)
-    local lock = app.db:hold(("BEGIN; SELECT 1 %s FOR UPDATE;"):format(OWNERS))
-    app:declare(app.fields, readers "New")
-    local reload = app:start "reload"
-    await.state(host, "the deployment", lock.blocks)
-    await.state(host, "a stop between heartbeats", function()
-      host:signal "STOP"
-      if pcall(app.db.value, app.db, "SELECT 1 FROM PARTITION_INSTANCES FOR UPDATE NOWAIT") then return true end
+      -- The supervisor stops after its order to the first worker, so the second one keeps the old scripts.
+      local before = app.db:value("SELECT max(loaded_at) " .. OWNERS)
+      local lock = app.db:hold(("BEGIN; SELECT 1 %s FOR UPDATE;"):format(OWNERS))
+      app:declare(app.fields, readers(change.types))
+      local reload = app:start "reload"
+      await.state(host, "the deployment", lock.blocks)
+      await.state(host, "a stop between heartbeats", function()
+        host:signal "STOP"
+        if pcall(app.db.value, app.db, "SELECT 1 FROM PARTITION_INSTANCES FOR UPDATE NOWAIT") then return true end
+        host:signal "CONT"
+      end)
+      lock.release()
+      await.value(host, app.db, ("SELECT count(*) %s AND loaded_at > '%s'"):format(OWNERS, before), READERS)
+
+      local rows = { { "A", 2, at = 2, type = "'New'" } }
+      for i = 1, 20 do rows[i + 1] = { "K" .. i, i, type = "'New'" } end
+      app:add(rows)
+      await.state(host, "rows of the new type", function() return app:count "seen" > 0 end)
+      process.pause(3000) -- time for a search for late rows
       host:signal "CONT"
+      assert.equal(0, reload:wait(60).code, host:err())
+      await.value(host, app.db, "SELECT count(*) FROM MOONTIDE_SOURCE_GAPS", 0)
+      host:signal "TERM"
+      assert.equal(0, host:wait(60).code, host:err())
+      app:moontide("run", "--until-idle")
+      assert.same({ 20 * READERS, READERS }, { app:count "seen", app:count "CONSUMER_UNDELIVERED_MESSAGES" })
     end)
-    lock.release()
-    await.value(host, app.db, ("SELECT count(*) %s AND loaded_at > '%s'"):format(OWNERS, before), READERS)
-
-    local rows = { { "A", 2, at = 2, type = "'New'" } }
-    for i = 1, 20 do rows[i + 1] = { "K" .. i, i, type = "'New'" } end
-    app:add(rows)
-    await.state(host, "rows of the new type", function() return app:count "seen" > 0 end)
-    process.pause(3000) -- time for a search for late rows
-    host:signal "CONT"
-    assert.equal(0, reload:wait(60).code, host:err())
-    await.value(host, app.db, "SELECT count(*) FROM MOONTIDE_SOURCE_GAPS", 0)
-    host:signal "TERM"
-    assert.equal(0, host:wait(60).code, host:err())
-    app:moontide("run", "--until-idle")
-    assert.same({ 20 * READERS, READERS }, { app:count "seen", app:count "CONSUMER_UNDELIVERED_MESSAGES" })
-  end)
+  end
 end)
