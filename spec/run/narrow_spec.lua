@@ -80,7 +80,7 @@ dialect.servers(function(database)
     end)
 
     local narrowed = {}
-    wait(function()
+    local function round()
       for _ = 1, 3 do
         appended = appended + 1
         app:append { { aggregate_id = "k" .. appended, type = "Added" } }
@@ -99,7 +99,10 @@ dialect.servers(function(database)
         if consumer.name ~= "helped" then assert.equal(0, consumer.lag.messages, consumer.name) end
       end
       return narrowed.alone and narrowed.shared and appended >= 12
-    end)
+    end
+    wait(round)
+    -- One round can miss a narrow page, so the consumer that must have none is watched for longer.
+    for _ = 1, 10 do round() end
     assert.is_nil(narrowed.helped)
     wait(function() return current "alone" == 8 and current "shared" == 8 end)
     assert.equal(2 * appended, app:count "seen")
