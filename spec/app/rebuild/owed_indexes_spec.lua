@@ -337,7 +337,16 @@ dialect.only("postgres", function(database)
     append "Paid"
     app:ok("rebuild", "totals", "--side-by-side")
     assert.equal(ALL, indexed "totals__1")
-    local log = app:expect(0, "run", "--until-idle").err
+    -- Without the claim, the indexes could be ready first even if the switch did not wait for them.
+    local held = claim()
+    local host = await.start(app, "run", "--until-idle")
+    await.logged(host, "rebuilt, epoch 1")
+    for _ = 1, 5 do work(host) end
+    assert.not_matches("switched to the rebuilt table", host:err())
+    held.release()
+    local ended = host:wait(60)
+    local log = ended.err
+    assert.equal(0, ended.code, log)
     assert.matches("has its indexes.*switched to the rebuilt table", log)
     assert.same({ ALL, ALL }, { indexed(), indexed(log:match "previous table is now ([%w_]+)") })
   end)
