@@ -17,6 +17,10 @@ local selecting = require "moontide.testing_select"
 local stubs = require "moontide.testing_stubs"
 local support = require "moontide.testing_support"
 
+-- Plain busted starts with the compiler on, whose faults can hang a run or change a result; see compiler.c.
+jit.off()
+jit.flush()
+
 local copy, merge, configuration, nearest = reader.copy, reader.merge, reader.read, reader.nearest
 local at_spec, check_words, copy_tagged = support.at_spec, support.check_words, support.copy_tagged
 local event_of, flatten, folders = support.event_of, support.flatten, support.folders

@@ -1,4 +1,4 @@
--- LuaJIT's collector and compiler must not change what a handler does.
+-- LuaJIT's collector and compiler must not change what a handler or a spec does.
 local application = require "spec.support.application"
 
 local app
@@ -102,5 +102,41 @@ describe("compiled code", function()
     for _, grants in ipairs { "", '"jit"' } do
       assert.equal(expected, run(('jit = true, grants = { %s }, limits = { time = "60s" }'):format(grants), CASES, ALL))
     end
+  end)
+
+  -- Each of these programs prints the results of the cases.
+  local PRINT = ([[require "table.clear"
+    %s
+    local function all() %s end
+    print("results: " .. all())]]):format(CASES, ALL)
+  local RIGHT = "results: 500500 500500 500000 %d+29\n"
+
+  it("changes no result of a spec", function()
+    app = application.new()
+    app:write("spec/cases_spec.lua", ('it("computes", function() %s end)'):format(PRINT))
+    assert.matches(RIGHT, app:ok "test")
+  end)
+
+  it("changes no result of `moontide lua`", function()
+    app = application.new()
+    assert.matches(RIGHT, app:ok("lua", app:write("cases.lua", PRINT)))
+  end)
+
+  it("changes no result once the testing kit is loaded, although plain busted starts with the compiler on", function()
+    app = application.new()
+    assert.matches(RIGHT, app:ok("lua", app:write("cases.lua", 'jit.on() require "moontide.testing"\n' .. PRINT)))
+  end)
+
+  it("does not keep `moontide test` from selecting specs by hundreds of filters", function()
+    app = application.new()
+    app:write("spec/many_spec.lua", [[
+      describe("outer", function()
+        describe("inner", function()
+          for i = 1, 450 do it("case " .. i, function() end) end
+        end)
+      end)]])
+    local words = { "test", "-o", "TAP", "--exclude-tags=slow" }
+    for i = 151, 450 do words[#words + 1] = ("--filter=^outer inner case %d$"):format(i) end
+    assert.matches("\n1%.%.300\n", app:ok(unpack(words)))
   end)
 end)

@@ -3,11 +3,12 @@
 #include "base/buffer.h"
 #include "base/encoding.h"
 #include "base/memory.h"
+#include "script/vm/compiler.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/lua_files.h"
 
+#include <lauxlib.h>
 #include <limits.h>
-#include <lualib.h>
 #include <stdio.h>
 
 #define SOURCE_LIMIT ((size_t)16 << 20)
@@ -32,7 +33,7 @@ static int open_scanner(lua_State *L)
 {
     const struct lua_file *file = lua_files;
 
-    luaL_openlibs(L);
+    compiler_open_interpreted(L);
     while (file->module != NULL && strcmp(file->module, "moontide.scan") != 0)
         file++;
     if (file->module == NULL ||

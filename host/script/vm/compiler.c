@@ -2,13 +2,15 @@
 
 #include <lauxlib.h>
 #include <luajit.h>
+#include <lualib.h>
 
 /*
  * These replacements avoid two compiler faults that no optimization flag
  * avoids.
  *
- * Nested `pairs` loops can end early (LuaJIT issue 827). LuaJIT specializes a
- * loop only if its iterator is the built-in `next`, the upvalue of `pairs`.
+ * A `pairs` loop around another loop can end early (LuaJIT issue 827), or never
+ * end. LuaJIT specializes a loop only if its iterator is the built-in `next`,
+ * the upvalue of `pairs`.
  *
  * Compiled math.min and math.max may swap their operands, which changes the
  * result for NaN and for zeros of different signs.
@@ -69,4 +71,10 @@ void compiler_stop(lua_State *L)
 {
     (void)luaJIT_setmode(L, 0, LUAJIT_MODE_ENGINE | LUAJIT_MODE_OFF);
     (void)luaJIT_setmode(L, 0, LUAJIT_MODE_ENGINE | LUAJIT_MODE_FLUSH);
+}
+
+void compiler_open_interpreted(lua_State *L)
+{
+    luaL_openlibs(L);
+    compiler_stop(L);
 }

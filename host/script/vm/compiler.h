@@ -18,4 +18,8 @@ void compiler_restrict(lua_State *L);
 /** Turns the compiler off and discards compiled code, which calls no hooks. */
 void compiler_stop(lua_State *L);
 
+/** Opens the whole standard library for a state outside the sandbox, with the
+ * compiler off. Plain luaL_openlibs turns it on, unrestricted. May raise. */
+void compiler_open_interpreted(lua_State *L);
+
 #endif

@@ -1,12 +1,12 @@
 #include "script/vm/tool.h"
 
 #include "base/json.h"
+#include "script/vm/compiler.h"
 #include "script/vm/guarded.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/lua_files.h"
 
 #include <lauxlib.h>
-#include <lualib.h>
 
 struct tool {
     lua_CFunction body;
@@ -30,7 +30,7 @@ static int start(lua_State *L)
 {
     const struct tool *tool = lua_touserdata(L, 1);
 
-    luaL_openlibs(L);
+    compiler_open_interpreted(L);
     guarded_replace_tostring(L);
     guarded_replace_tonumber(L);
     lua_getglobal(L, "package");
