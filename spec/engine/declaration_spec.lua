@@ -1,6 +1,7 @@
 -- The effect of a changed declaration on its consumer, and of a restart without a change. Every start is a separate
 -- process.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
@@ -557,6 +558,10 @@ dialect.each(function(database)
       process.wait_until(function() return older:err():find("its code changed)", 1, true) end, 20,
         function() return older:err() end)
       append "two"
+      -- The older host cannot run the projection, so it must not become the owner while no other host runs.
+      await.logged(older, "has stopped")
+      assert.not_matches("continuing with this host's code", older:err())
+      assert.matches("projection 'models' has stopped", table.concat(select(2, status()).problems, "\n"))
       run()
       assert.equal("two!", read "A")
       older:signal "TERM"

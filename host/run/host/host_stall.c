@@ -58,9 +58,8 @@ void host_stall(struct host *host, struct host_consumer *hosted)
     /* Only the adoption knows if these scripts are the later ones, and why they
      * wait. */
     if (consumer->declaration.superseded && hosted->stall_logged == STATUS_OK &&
-        adoption_try(host->app, hosted->declared.declaration,
-                     host_rollback_reason(host), &hosted->absence,
-                     &why) == STATUS_REFUSED)
+        adoption_try(host->app, &hosted->declared, host_rollback_reason(host),
+                     &hosted->absence, &why) == STATUS_REFUSED)
         hosted->error = why;
     if (hosted->absence.adopted)
         return; /* the error is over, and the retry will end the stall */
@@ -105,7 +104,7 @@ static enum status begin_again(struct host *host, struct host_consumer *hosted)
 
     if (hosted->declared.consumer.declaration.superseded ||
         hosted->declared.consumer.declaration.unowned)
-        status = adoption_try(host->app, hosted->declared.declaration,
+        status = adoption_try(host->app, &hosted->declared,
                               host_rollback_reason(host), &hosted->absence,
                               &hosted->error);
     if (status == STATUS_OK)

@@ -559,6 +559,28 @@ it("goes back with a reload of unchanged scripts only after the newer hosts have
         assert.not_matches("has stopped", hosts.old:err(), earlier + 1)
       end)
 
+      it("deploys a consumer that an old host adopts in the middle of the activation", function()
+        start("old", listener "Paid")
+        start("new", listener("Paid", "Refunded"))
+        wait(function() return hosts.old:err():find "from a later deployment" end)
+        await.frozen(hosts.old, app.db)
+        stop "new"
+        -- The activation writes this row after it has read the owners.
+        local held = app.db:hold "BEGIN; SELECT FROM MOONTIDE_STATE WHERE name = 'c' AND state_key = 'release' \z
+          FOR UPDATE;"
+        write("newer", listener("Paid", "Refunded"))
+        app:write("newer/handlers/d.lua",
+          'return require("moontide").listener "d" { start = "now", on = { Never = function() end } }')
+        hosts.newer = await.start(app, on("newer", "run"))
+        wait(held.blocks)
+        hosts.old:signal_all "CONT"
+        await.logged(hosts.old, "continuing with this host's code")
+        held.release()
+        await.ready(hosts.newer)
+        append "Refunded"
+        await_seen("Refunded", 20)
+      end)
+
       it("finishes a run until idle whose consumer an old host adopts before the run has joined", function()
         start("old", listener "Paid")
         await_owners(1)

@@ -385,6 +385,29 @@ enum status activations_apply(struct activations *all, struct diag *diag)
     return status;
 }
 
+/* An adoption that commits after this check writes the facts last. */
+enum status activations_verify(const struct activations *all, bool *taken,
+                               struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
+        const struct declaration *d = all->list[i].declaration;
+        const struct predecessor *former = &all->list[i].former;
+        const struct consumer_name name = name_of(d);
+        struct owner owner;
+
+        /* Facts that already have this release were not written again. */
+        if (!owner_is(&former->owner, d->version) ||
+            former->release >= all->release.number ||
+            manifest_get(&all->manifest, d->name, MANIFEST_FACTS) == NULL)
+            continue;
+        status = owner_read(all->state.db, &name, &owner, diag);
+        *taken |= status == STATUS_OK && !owner_is(&owner, d->version);
+    }
+    return status;
+}
+
 enum status activations_find_moves(struct activations *all, struct moves *moves,
                                    struct diag *diag)
 {

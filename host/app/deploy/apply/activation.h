@@ -52,6 +52,13 @@ enum status activations_begin(struct activations *all,
 enum status activations_apply(struct activations *all,
                               struct diag *diag) MUST_CHECK;
 
+/** Call it after activations_apply. Sets *taken if another host has meanwhile
+ * taken a consumer that these scripts owned, and therefore did not lock. The
+ * manifest would then describe the wrong owner, so the caller rolls back and
+ * begins again. */
+enum status activations_verify(const struct activations *all, bool *taken,
+                               struct diag *diag) MUST_CHECK;
+
 /** Call it before anything is written. The result lives in `all`. */
 enum status activations_find_moves(struct activations *all, struct moves *moves,
                                    struct diag *diag) MUST_CHECK;

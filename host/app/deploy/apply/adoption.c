@@ -4,7 +4,8 @@
  * sources, key text and tables, and no handler may move between consumers.
  * fits() is tested without a lock, and again under the checkpoint locks.
  * Scripts that lacked a saga's step when they were deployed also adopt it, as
- * soon as no saga needs the step.
+ * soon as no saga needs the step. No host adopts a projection that it still
+ * could not run, because other code has rebuilt it (is_outdated).
  *
  * Invariant: older scripts that adopt a consumer pass no event that only the
  * absent owner handles. They become its acting owner, which stores those types
@@ -24,6 +25,7 @@
 #include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
+#include "engine/core/declared.h"
 
 #define CANNOT_RUN                                                             \
     "a running host has the scripts that were deployed last, but cannot run "  \
@@ -164,7 +166,22 @@ static enum status activate(struct activations *all, struct diag *diag)
                                : status;
 }
 
+/* Call it after the activation, which may change the stored fingerprint back.
+ * A consumer that has not started has no id yet, and is never outdated. */
+static enum status is_outdated(const struct consumer *c, bool *outdated,
+                               struct diag *diag)
+{
+    struct consumer_row row;
+    struct diag why;
+    enum status status = registry_read(c->env->db, &c->name, &row, diag);
+
+    *outdated = status == STATUS_OK && strcmp(row.id, c->row.id) == 0 &&
+                declared_overtaken(c, &row, &why) != STATUS_OK;
+    return status;
+}
+
 static enum status adopt(const struct deployment *deployment,
+                         const struct consumer *consumer,
                          const struct activation *likely, bool abandoned,
                          enum outcome *outcome, struct diag *diag)
 {
@@ -175,6 +192,7 @@ static enum status adopt(const struct deployment *deployment,
     struct type_scan scan = {
         .app = deployment->app, .arena = &all.arena, .limit = INT64_MAX};
     struct activation *activation;
+    bool outdated = false;
     enum status status = scan_ahead(likely, &scan, diag);
 
     all.scan = &scan;
@@ -186,9 +204,11 @@ static enum status adopt(const struct deployment *deployment,
     } else if (status == STATUS_OK && owner_is(&activation->next, d->version) &&
                !activation->lacks_step && fits(&all, activation, abandoned)) {
         status = activate(&all, diag);
-        if (status == STATUS_OK)
+        if (status == STATUS_OK && !activation->uneven)
+            status = is_outdated(consumer, &outdated, diag);
+        if (status == STATUS_OK && !outdated)
             status = db_commit(db, NULL, diag);
-        if (status == STATUS_OK)
+        if (status == STATUS_OK && !outdated)
             *outcome = activation->uneven ? UNEVEN : ADOPTED;
     }
     db_rollback(db);
@@ -238,10 +258,12 @@ static const char *cause_of(const struct release *release,
                : "no host runs the code that was deployed last";
 }
 
-enum status adoption_try(struct application *app, const struct declaration *d,
+enum status adoption_try(struct application *app,
+                         const struct declared_consumer *declared,
                          const char *reason, struct adoption *adoption,
                          struct diag *diag)
 {
+    const struct declaration *d = declared->declaration;
     const struct deployment deployment = {.app = app, .script = app->script};
     const struct consumer_name name = {declaration_consumer_type(d), d->name};
     struct activations known = {.deployment = &deployment};
@@ -264,7 +286,8 @@ enum status adoption_try(struct application *app, const struct declaration *d,
         /* Only a deployment changes both sides of a move at once. */
         status = activations_find_moves(&known, &moves, diag);
         if (status == STATUS_OK && !moves_involve(&moves, d->name))
-            status = adopt(&deployment, &activation, abandoned, &outcome, diag);
+            status = adopt(&deployment, &declared->consumer, &activation,
+                           abandoned, &outcome, diag);
     }
     if (outcome == UNEVEN)
         why = *diag;

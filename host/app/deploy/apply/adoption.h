@@ -5,7 +5,7 @@
 #ifndef HOST_APP_DEPLOY_APPLY_ADOPTION_H
 #define HOST_APP_DEPLOY_APPLY_ADOPTION_H
 
-#include "app/application.h"
+#include "app/declared_consumer.h"
 #include "engine/rows/owner.h"
 
 /** What adoption_try has seen of one consumer. Initially zero. */
@@ -23,7 +23,7 @@ struct adoption {
  * REFUSED while its former scripts must bring its partitions to one position.
  */
 enum status adoption_try(struct application *app,
-                         const struct declaration *declaration,
+                         const struct declared_consumer *declared,
                          const char *reason, struct adoption *adoption,
                          struct diag *diag) MUST_CHECK;
 

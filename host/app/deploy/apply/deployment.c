@@ -60,8 +60,9 @@ static enum status finish(const struct deployment *deployment,
     return status;
 }
 
-enum status deployment_activate(const struct deployment *deployment,
-                                struct diag *diag)
+/* Changes nothing if it sets *taken; see activations_verify. */
+static enum status activate(const struct deployment *deployment, bool *taken,
+                            struct diag *diag)
 {
     const struct script *script = deployment->script;
     struct activations activations = {.deployment = deployment, .whole = true};
@@ -70,10 +71,8 @@ enum status deployment_activate(const struct deployment *deployment,
     const struct declaration *list = script_declarations(script, &count);
     const struct declaration *aggregates = script_aggregates(script,
                                                              &naggregates);
-    enum status status = lost_types_record(deployment->app, script, diag);
+    enum status status = activations_begin(&activations, list, count, diag);
 
-    if (status == STATUS_OK)
-        status = activations_begin(&activations, list, count, diag);
     if (status == STATUS_OK)
         status = activations_lock_moves(&activations, &moves, diag);
     if (status == STATUS_OK && deployment->newest > 0 &&
@@ -104,8 +103,27 @@ enum status deployment_activate(const struct deployment *deployment,
                                      naggregates, diag);
     if (status == STATUS_OK)
         status = record_features(deployment, &activations.state, diag);
-    status = finish(deployment, status, diag);
+    if (status == STATUS_OK)
+        status = activations_verify(&activations, taken, diag);
+    if (*taken)
+        db_rollback(deployment->app->db);
+    else
+        status = finish(deployment, status, diag);
     activations_free(&activations);
+    return status;
+}
+
+enum status deployment_activate(const struct deployment *deployment,
+                                struct diag *diag)
+{
+    enum status status = lost_types_record(deployment->app, deployment->script,
+                                           diag);
+    bool taken = true;
+
+    while (status == STATUS_OK && taken) {
+        taken = false;
+        status = activate(deployment, &taken, diag);
+    }
     return status == STATUS_OK ? status
                                : diag_append(diag, DEPLOYMENT_INTERRUPTED);
 }
