@@ -347,7 +347,9 @@ dialect.only("postgres", function(database)
     local ended = host:wait(60)
     local log = ended.err
     assert.equal(0, ended.code, log)
-    assert.matches("has its indexes.*switched to the rebuilt table", log)
+    -- The switch follows the catalog, so its line may precede the report of the thread that created the indexes.
+    assert.matches("has its indexes", log)
+    assert.matches("switched to the rebuilt table", log)
     assert.same({ ALL, ALL }, { indexed(), indexed(log:match "previous table is now ([%w_]+)") })
   end)
 
