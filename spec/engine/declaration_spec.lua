@@ -568,6 +568,27 @@ dialect.each(function(database)
       assert.equal(0, older:wait(20).code)
     end)
 
+    it("that a rebuild has replaced is reported as older code if a restarted worker applies it #wide", function()
+      append "one"
+      app:configure "partitions = 6, reload = { watch = false }"
+      local older = await.running(app, "run", "--workers", "1")
+      await.position(older, app.db, 1)
+      local NOTE = "projection 'models' has data derived by older code"
+      local function notes() return table.concat(select(2, status()).notes, "\n") end
+      app:write("handlers/lib/names.lua", [[return { of = function(event) return event.payload.f .. "!" end }]])
+      app:ok("pause", "models")
+      app:ok("rebuild", "models", "--restart")
+      await.logged(older, "has stopped")
+      assert.not_matches(NOTE, notes())
+      await.replace_worker(older, app.db, "KILL")
+      await.state(older, "the replay", function() return status().position == 1 end)
+      older:signal "TERM"
+      assert.equal(0, older:wait(20).code)
+      run()
+      assert.equal("one", read "A")
+      assert.matches(NOTE, notes())
+    end)
+
     it("stays unchanged, like everything else, when the reset of its rebuild fails", function()
       local function with_reset(body)
         declare({ from = 'tables = "sql/days.sql",',
