@@ -88,9 +88,7 @@ enum status declared_overtaken(const struct consumer *c,
     struct fingerprint_change change;
     struct buffer what = BUFFER_EMPTY;
 
-    if (c->declaration.fingerprint == NULL ||
-        code_note_is_same(registry_fingerprint(&c->row),
-                          registry_fingerprint(row)))
+    if (c->declaration.fingerprint == NULL || code_note_is_same(&c->row, row))
         return STATUS_OK;
     change = fingerprint_compare(registry_fingerprint(row),
                                  c->declaration.fingerprint);

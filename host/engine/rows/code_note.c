@@ -50,16 +50,21 @@ enum status code_note_clear(struct db *db, struct consumer_row *row,
     return store(db, row, &text, diag);
 }
 
+/* Appends the part of a stored fingerprint that precedes its note. */
+static void append_stem(struct buffer *text, const char *stored)
+{
+    if (strchr(stored, ';') != NULL)
+        buffer_append(text, stored, (size_t)(strrchr(stored, ',') - stored));
+    else
+        buffer_printf(text, "%s" NO_HALF, stored);
+}
+
 static enum status set(struct db *db, struct consumer_row *row, int64_t sum,
                        struct diag *diag)
 {
-    const char *stored = row->fingerprint;
     struct buffer text = BUFFER_EMPTY;
 
-    if (strchr(stored, ';') != NULL)
-        buffer_append(&text, stored, (size_t)(strrchr(stored, ',') - stored));
-    else
-        buffer_printf(&text, "%s" NO_HALF, stored);
+    append_stem(&text, row->fingerprint);
     buffer_printf(&text, ",+%lld", (long long)sum);
     return store(db, row, &text, diag);
 }
@@ -81,34 +86,59 @@ enum status code_note_keep(struct db *db, struct consumer_row *row,
     return set(db, row, 0, diag);
 }
 
-static struct text without_positions(struct text stored)
+bool code_note_is_same(const struct consumer_row *before,
+                       const struct consumer_row *now)
 {
-    if (code_note_is_set(stored))
-        while (stored.data[stored.len - 1] != '+')
-            stored.len--;
-    return stored;
+    struct buffer a = BUFFER_EMPTY, b = BUFFER_EMPTY;
+    bool same;
+
+    if (!code_note_is_set(registry_fingerprint(now)))
+        return strcmp(before->fingerprint, now->fingerprint) == 0;
+    append_stem(&a, before->fingerprint);
+    append_stem(&b, now->fingerprint);
+    same = text_equal(buffer_text(&a), buffer_text(&b));
+    buffer_free(&a);
+    buffer_free(&b);
+    return same;
 }
 
-bool code_note_is_same(struct text a, struct text b)
+static enum status read_sum(struct db *db, const struct consumer_row *row,
+                            int64_t *sum, struct diag *diag)
 {
-    return text_equal(without_positions(a), without_positions(b));
+    bool found;
+
+    *sum = 0;
+    return db_query_int64(db, SQL(CHECKPOINT_SUM, db_string(row->id)), sum,
+                          &found, diag);
 }
 
 enum status code_note_deploy(struct db *db, struct consumer_row *row,
                              const struct fingerprint *declared,
                              struct diag *diag)
 {
-    const char *last = strrchr(row->fingerprint, ',');
-    const struct db_value id = db_string(row->id);
-    enum fingerprint_verdict verdict = registry_verdict(row, declared);
-    bool marked = code_note_is_set(registry_fingerprint(row)), found;
-    int64_t sum = 0;
+    int64_t sum;
     enum status status;
 
-    if (marked ? verdict != FINGERPRINT_EQUAL : !is_other_code(verdict))
+    if (code_note_is_set(registry_fingerprint(row)) ||
+        !is_other_code(registry_verdict(row, declared)))
         return STATUS_OK;
-    status = db_query_int64(db, SQL(CHECKPOINT_SUM, id), &sum, &found, diag);
-    if (status != STATUS_OK || (marked && strtoll(last + 1, NULL, 10) != sum))
-        return status;
-    return marked ? code_note_clear(db, row, diag) : set(db, row, sum, diag);
+    status = read_sum(db, row, &sum, diag);
+    return status == STATUS_OK ? set(db, row, sum, diag) : status;
+}
+
+enum status code_note_is_unused(struct db *db, const struct consumer_row *row,
+                                const struct fingerprint *declared,
+                                bool *unused, struct diag *diag)
+{
+    int64_t sum;
+    enum status status;
+
+    *unused = false;
+    if (!code_note_is_set(registry_fingerprint(row)) ||
+        registry_verdict(row, declared) != FINGERPRINT_EQUAL)
+        return STATUS_OK;
+    status = read_sum(db, row, &sum, diag);
+    *unused = status == STATUS_OK &&
+              strtoll(strrchr(row->fingerprint, ',') + 1, NULL, 10) == sum;
+    return status;
 }

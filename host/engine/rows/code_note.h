@@ -14,13 +14,18 @@
 
 bool code_note_is_set(struct text stored);
 
-/** Updates the note for a deployment. Deploying code that differs from the
- * stored fingerprint sets the note. Deploying the original code again removes
- * the note, if no checkpoint has moved since. CONFLICT if the row has
- * changed. */
+/** Sets the note if it is not set, and `declared` has other code than the
+ * stored fingerprint. CONFLICT if the row has changed. */
 enum status code_note_deploy(struct db *db, struct consumer_row *row,
                              const struct fingerprint *declared,
                              struct diag *diag) MUST_CHECK;
+
+/** Whether the note can be removed: `declared` is the original code, and no
+ * checkpoint has moved since the note was set. The answer holds only while the
+ * checkpoints are locked. */
+enum status code_note_is_unused(struct db *db, const struct consumer_row *row,
+                                const struct fingerprint *declared,
+                                bool *unused, struct diag *diag) MUST_CHECK;
 
 /** Sets a note that only a rebuild removes, if `declared` has other code than
  * the stored fingerprint. For changes that move no checkpoint. */
@@ -28,10 +33,12 @@ enum status code_note_keep(struct db *db, struct consumer_row *row,
                            const struct fingerprint *declared,
                            struct diag *diag) MUST_CHECK;
 
-/** Whether two stored fingerprints differ at most in their notes' POSITIONS. */
-bool code_note_is_same(struct text a, struct text b);
+/** Whether the stored fingerprint is unchanged, except that its note was set or
+ * has other POSITIONS. A removed note is a change, as after a rebuild. */
+bool code_note_is_same(const struct consumer_row *before,
+                       const struct consumer_row *now);
 
-/** Removes the note, for a rebuild. */
+/** Removes the note. No other code may commit a batch afterwards. */
 enum status code_note_clear(struct db *db, struct consumer_row *row,
                             struct diag *diag) MUST_CHECK;
 

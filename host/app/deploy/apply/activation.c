@@ -8,7 +8,8 @@
  * Invariant: all of this commits together, so no other host commits a batch of
  * the former version afterwards. The deploying host's workers may finish their
  * batches, but read no newer events (host_hold_mark). They too are fenced if
- * the key or a projection's types change, or if a type moves.
+ * the key or a projection's types change, if a type moves, or if a code note is
+ * removed.
  *
  * Example: release 2 adds Refunded to `mail`, which is at 100. A host of
  * release 1 then reads up to 120, and ignores a Refunded at 110. Its batch
@@ -35,6 +36,7 @@
 #include "app/deploy/plan/stored_moves.h"
 #include "app/rebuild/side_by_side.h"
 #include "engine/rows/checkpoint.h"
+#include "engine/rows/code_note.h"
 #include "engine/rows/reservation.h"
 
 static struct consumer_name name_of(const struct declaration *d)
@@ -236,6 +238,23 @@ static enum status reserve_types(struct activations *all,
                : status;
 }
 
+/* The note changes with the owner, because the former scripts can write until
+ * then. */
+static enum status note_code(struct db *db, const struct declaration *d,
+                             bool *removed, struct diag *diag)
+{
+    const struct consumer_name name = name_of(d);
+    struct consumer_row row;
+    enum status status = registry_read(db, &name, &row, diag);
+
+    if (status == STATUS_OK)
+        status = code_note_is_unused(db, &row, &d->fingerprint, removed, diag);
+    if (status != STATUS_OK)
+        return status;
+    return *removed ? code_note_clear(db, &row, diag)
+                    : code_note_deploy(db, &row, &d->fingerprint, diag);
+}
+
 static enum status take(struct activations *all, struct activation *activation,
                         struct diag *diag)
 {
@@ -246,7 +265,7 @@ static enum status take(struct activations *all, struct activation *activation,
     const struct key_change change = {app, deployment->script,
                                       activation->declaration,
                                       &activation->former, deployment->accept};
-    bool rekeys = false;
+    bool rekeys = false, removes_note = false;
     enum status status;
 
     if (activation->next.role == OWNER_ANY)
@@ -269,6 +288,10 @@ static enum status take(struct activations *all, struct activation *activation,
     if (status == STATUS_OK && (!rekeys || activation->former.own_key))
         status = reconcile_types(all, activation, diag);
     if (status == STATUS_OK &&
+        declaration_is_projection(activation->declaration))
+        status = note_code(app->db, activation->declaration, &removes_note,
+                           diag);
+    if (status == STATUS_OK &&
         (activation->awaited.count > 0 || owner->is_acting))
         status = owner_awaited_write(&all->state, owner->consumer_id,
                                      &activation->awaited, diag);
@@ -278,8 +301,9 @@ static enum status take(struct activations *all, struct activation *activation,
     /* Two key functions must never run at the same time, and unsaved progress
      * may have passed an event of a projection's new type. */
     return status == STATUS_OK
-               ? deployment_fence(deployment, &name,
-                                  rekeys || activation->must_fit, diag)
+               ? deployment_fence(
+                     deployment, &name,
+                     rekeys || activation->must_fit || removes_note, diag)
                : status;
 }
 

@@ -5,7 +5,7 @@
  * fits() is tested without a lock, and again under the checkpoint locks.
  * Scripts that lacked a saga's step when they were deployed also adopt it, as
  * soon as no saga needs the step. No host adopts a projection that it still
- * could not run, because other code has rebuilt it (note_code).
+ * could not run, because other code has rebuilt it (is_outdated).
  *
  * Invariant: older scripts that adopt a consumer pass no event that only the
  * absent owner handles. They become its acting owner, which stores those types
@@ -25,9 +25,7 @@
 #include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
-#include "app/rebuild/side_by_side.h"
 #include "engine/core/declared.h"
-#include "engine/rows/code_note.h"
 
 #define CANNOT_RUN                                                             \
     "a running host has the scripts that were deployed last, but cannot run "  \
@@ -168,22 +166,15 @@ static enum status activate(struct activations *all, struct diag *diag)
                                : status;
 }
 
-/* Records, as a deployment does, that other code than the stored one will write
- * to the projection. Only a deployment removes that note.
- *
- * Call it after the activation, which may change the stored fingerprint back.
+/* Call it after the activation, which may change the stored fingerprint back.
  * A consumer that has not started has no id yet, and is never outdated. */
-static enum status note_code(const struct consumer *c, bool writes_live_table,
-                             bool *outdated, struct diag *diag)
+static enum status is_outdated(const struct consumer *c, bool *outdated,
+                               struct diag *diag)
 {
     struct consumer_row row;
     struct diag why;
     enum status status = registry_read(c->env->db, &c->name, &row, diag);
 
-    if (status == STATUS_OK && writes_live_table &&
-        !code_note_is_set(registry_fingerprint(&row)))
-        status = code_note_deploy(c->env->db, &row, c->declaration.fingerprint,
-                                  diag);
     *outdated = status == STATUS_OK && strcmp(row.id, c->row.id) == 0 &&
                 declared_overtaken(c, &row, &why) != STATUS_OK;
     return status;
@@ -201,13 +192,10 @@ static enum status adopt(const struct deployment *deployment,
     struct type_scan scan = {
         .app = deployment->app, .arena = &all.arena, .limit = INT64_MAX};
     struct activation *activation;
-    bool outdated = false, spares_table = !declaration_is_projection(d);
+    bool outdated = false;
     enum status status = scan_ahead(likely, &scan, diag);
 
     all.scan = &scan;
-    if (status == STATUS_OK && !spares_table)
-        status = side_by_side_read_defers(deployment->app, d, &spares_table,
-                                          diag);
     if (status == STATUS_OK)
         status = activations_begin(&all, d, 1, diag);
     activation = all.list;
@@ -217,7 +205,7 @@ static enum status adopt(const struct deployment *deployment,
                !activation->lacks_step && fits(&all, activation, abandoned)) {
         status = activate(&all, diag);
         if (status == STATUS_OK && !activation->uneven)
-            status = note_code(consumer, !spares_table, &outdated, diag);
+            status = is_outdated(consumer, &outdated, diag);
         if (status == STATUS_OK && !outdated)
             status = db_commit(db, NULL, diag);
         if (status == STATUS_OK && !outdated)

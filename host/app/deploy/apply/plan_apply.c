@@ -10,7 +10,9 @@
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/table_sources.h"
+#include "engine/rows/checkpoint.h"
 #include "engine/rows/code_note.h"
+#include "engine/rows/owner.h"
 #include "store/schema/table_definition.h"
 
 /* They must fit into one message of a worker to its supervisor. */
@@ -84,6 +86,32 @@ static enum status try_column_types(struct application *app,
     return table_definition_check(app->db, d->tables_sql, true, diag);
 }
 
+/* Removes the note of a deployment that has not reached its activation. If
+ * other scripts own the projection, they can still write to it, so only the
+ * activation may remove the note. */
+static enum status remove_unused_note(struct db *db, struct consumer_row *row,
+                                      const struct declaration *d,
+                                      struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    struct owner owner;
+    bool unused = true;
+    enum status status = STATUS_OK;
+
+    /* The lock would disturb running hosts, so the first test is without it. */
+    for (int pass = 0; status == STATUS_OK && unused && pass < 2; pass++) {
+        if (pass == 1)
+            status = checkpoint_lock_all(db, row->id, diag);
+        if (status == STATUS_OK)
+            status = code_note_is_unused(db, row, &d->fingerprint, &unused,
+                                         diag);
+        if (status == STATUS_OK && unused)
+            status = owner_read(db, &name, &owner, diag);
+        unused = status == STATUS_OK && unused && owner_is(&owner, d->version);
+    }
+    return unused ? code_note_clear(db, row, diag) : status;
+}
+
 static enum status note_code(const struct plan *plan,
                              const struct declaration *d, struct diag *diag)
 {
@@ -114,6 +142,8 @@ static enum status note_code(const struct plan *plan,
     arena_free(&arena);
     if (status == STATUS_OK)
         status = code_note_deploy(app->db, &row, &d->fingerprint, diag);
+    if (status == STATUS_OK)
+        status = remove_unused_note(app->db, &row, d, diag);
     return db_end(app->db, status, diag);
 }
 
