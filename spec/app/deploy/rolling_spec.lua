@@ -386,6 +386,48 @@ it("goes back with a reload of unchanged scripts only after the newer hosts have
       assert.matches("nothing has changed", app:ok(on("old", "reload")))
     end)
 
+    it("goes back for good with a reload after the old host has taken over from a cut-off one #slow", function()
+      app:configure((CONFIG:gsub("20s", "5s")))
+      start("old", listener "Paid")
+      start("new", (listener "Paid":gsub("e%.type", '"withdrawn"')))
+      await.logged(hosts.old, "from a later deployment")
+      await.frozen(hosts.new, app.db)
+      await.logged(hosts.old, "continuing with this host's code")
+      assert.matches("is live: took back listener 'c'", app:ok(on("old", "reload")))
+      hosts.new:signal_all "CONT"
+      await.logged(hosts.new, "from a later deployment")
+      append "Paid"
+      await_seen("Paid", 20)
+      assert.not_matches("earlier scripts owned it", hosts.new:err())
+      assert.matches("nothing has changed", app:ok(on("old", "reload")))
+    end)
+
+    for change, script in pairs { keeps = listener "Paid", removes = (listener "Sent":gsub('"c"', '"f"')) } do
+      it("does not go back with a reload if the new version " .. change .. " the listener #slow", function()
+        local OTHER = 'return require("moontide").listener "%s" { start = "now", on = { Never = function() end } }'
+        app:write("old/handlers/d.lua", OTHER:format "d")
+        start("old", listener "Paid")
+        app:write("new/handlers/d.lua", OTHER:format "d")
+        app:write("new/handlers/e.lua", OTHER:format "e")
+        start("new", script)
+        assert.matches("nothing has changed", app:ok(on("old", "reload")))
+      end)
+    end
+
+    it("does not go back with a reload while the new version waits for the partitions' positions #slow", function()
+      local function keyed(value)
+        return ("local function help(e) return %s end\n"):format(value)
+          .. listener "Paid":gsub("start =", "key = function(e) return help(e) end, %0")
+      end
+      start("old", keyed "e.key")
+      app:ok(on("old", "pause", "c"))
+      append "Paid"
+      app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 20 WHERE partition_no = 0"
+      start("new", keyed "e.key:upper()")
+      assert.equal(1, app:count "MOONTIDE_STATE WHERE state_key = 'uneven'")
+      assert.matches("nothing has changed", app:ok(on("old", "reload")))
+    end)
+
     it("goes back with a reload while a killed host still has its lease #slow", function()
       start("old", listener "Paid")
       start("new", listener("Paid", "Refunded"))

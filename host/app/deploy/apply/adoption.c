@@ -29,7 +29,8 @@
 
 #define CANNOT_RUN                                                             \
     "a running host has the scripts that were deployed last, but cannot run "  \
-    "it with them; see that host's log, or run `moontide plan` there"
+    "it with them; if it was rebuilt with other scripts, deploy those; "       \
+    "otherwise see that host's log, or run `moontide plan` there"
 
 /* OVERTAKEN: another worker or a deployment changed the owner first, so the
  * consumer may be running again. */

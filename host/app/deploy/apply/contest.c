@@ -45,41 +45,57 @@ void contest_count_superseded(struct contest_superseded *superseded,
     superseded->name = name;
 }
 
-static enum status add_superseded(struct application *app,
+/* Whether earlier scripts have adopted the consumer from the deployed ones,
+ * whose hosts would adopt it again when they return. */
+static bool is_adopted(const struct activations *known,
+                       const struct declaration *d,
+                       const struct predecessor *former)
+{
+    const struct release *release = &known->release;
+
+    return release_is_older(release) && release->deployed == release->newest &&
+           release_of_name(&known->manifest, d->name) == release->newest &&
+           former->known && former->release < release->newest &&
+           !manifest_is_uneven(&known->manifest, d->name);
+}
+
+static enum status add_superseded(struct activations *known,
                                   const struct declaration *d,
                                   struct contest_superseded *superseded,
                                   struct diag *diag)
 {
+    struct application *app = known->deployment->app;
     const struct consumer_name name = {declaration_consumer_type(d), d->name};
     struct shadow shadow = shadow_step_of(app, d->name);
-    struct arena arena = ARENA_EMPTY;
     const char *successor = NULL;
     const struct saga_declared saga = removed_steps_of(app, d, false);
     struct saga_deployed deployed = {false, false};
-    struct owner owner;
-    enum status status = owner_read(app->db, &name, &owner, diag);
+    struct predecessor former;
+    const struct owner *owner = &former.owner;
+    enum status status = predecessor_read(&known->state, &known->manifest,
+                                          &name, &known->arena, &former, diag);
 
     if (status == STATUS_OK && declaration_is_projection(d))
         status = shadow_read(&shadow, diag);
-    else if (status == STATUS_OK && owner.consumer_id[0] == '\0')
-        status = consumer_rename_successor(app, app->script, d, &arena,
+    else if (status == STATUS_OK && owner->consumer_id[0] == '\0')
+        status = consumer_rename_successor(app, app->script, d, &known->arena,
                                            &successor, diag);
-    else if (status == STATUS_OK && owner.role == OWNER_ANY)
+    else if (status == STATUS_OK && owner->role == OWNER_ANY)
         status = saga_declared_deployed(&saga, &deployed, diag);
     if (status == STATUS_OK && side_by_side_defers(&shadow, d) &&
         side_by_side_is_previous(&shadow, d)) {
         superseded->switched = d;
-    } else if (status == STATUS_OK && !owner_allows(&owner, d->version)) {
+    } else if (status == STATUS_OK && !owner_allows(owner, d->version)) {
         contest_count_superseded(superseded, declaration_consumer_type(d),
                                  d->name);
         status = runners_add(app, &name, &superseded->runners, diag);
     } else if (status == STATUS_OK &&
-               (owner.is_acting || deployed.is_other || successor != NULL)) {
+               (owner->is_acting || is_adopted(known, d, &former) ||
+                deployed.is_other || successor != NULL)) {
         contest_count_superseded(superseded, declaration_consumer_type(d),
                                  d->name);
     }
     shadow_free(&shadow);
-    arena_free(&arena);
     return status;
 }
 
@@ -135,12 +151,16 @@ enum status contest_reload(struct application *app, bool force,
 {
     size_t count, leased;
     const struct declaration *list = script_declarations(app->script, &count);
+    const struct deployment deployment = {.app = app, .script = app->script};
+    struct activations known = {.deployment = &deployment};
     struct contest_superseded superseded = {.count = 0};
     bool alone = true;
-    enum status status = db_begin_read(app->db, diag);
+    enum status status = activations_read(&known, diag);
 
+    if (status == STATUS_OK)
+        status = db_begin_read(app->db, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        status = add_superseded(app, &list[i], &superseded, diag);
+        status = add_superseded(&known, &list[i], &superseded, diag);
     leased = superseded.count;
     FEATURE_EACH (f, app->settings, status == STATUS_OK)
         if (f->deploy.superseded != NULL)
@@ -149,6 +169,7 @@ enum status contest_reload(struct application *app, bool force,
     if (status == STATUS_OK && superseded.count > leased)
         status = script_record_is_alone(app, app->script, &alone, diag);
     db_rollback(app->db);
+    activations_free(&known);
     if (status != STATUS_OK)
         return status;
     if (superseded.count == 0 || (!alone && !force))

@@ -21,15 +21,13 @@ enum status later_hosts_read(struct application *app,
          status == STATUS_OK && d < list + count; d++) {
         const struct consumer_name name = {declaration_consumer_type(d),
                                            d->name};
-        const char *uneven = manifest_get(manifest, d->name, MANIFEST_UNEVEN);
         struct predecessor former;
 
         status = predecessor_read(state, manifest, &name, &arena, &former,
                                   diag);
         digest_text(&digest, text_of(former.owner.version));
         if (status == STATUS_OK && owner_allows(&former.owner, d->version))
-            later->await_levelling |= uneven != NULL &&
-                                      strcmp(uneven, "true") == 0;
+            later->await_levelling |= manifest_is_uneven(manifest, d->name);
         else if (status == STATUS_OK && former.release > release->number)
             status = runners_add(app, &name, &later->runners, diag);
     }

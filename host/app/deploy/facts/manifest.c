@@ -313,6 +313,13 @@ const char *manifest_get(const struct manifest *manifest, const char *name,
     return NULL;
 }
 
+bool manifest_is_uneven(const struct manifest *manifest, const char *name)
+{
+    const char *uneven = manifest_get(manifest, name, MANIFEST_UNEVEN);
+
+    return uneven != NULL && strcmp(uneven, "true") == 0;
+}
+
 enum status manifest_put(const struct state_table *state,
                          const struct manifest *stored,
                          const struct state_row *entry, struct diag *diag)

@@ -66,6 +66,8 @@ enum status manifest_read(const struct state_table *state, struct arena *arena,
 const char *manifest_get(const struct manifest *manifest, const char *name,
                          const char *key);
 
+bool manifest_is_uneven(const struct manifest *manifest, const char *name);
+
 /** Reads one entry into `arena`. *value is NULL if there is none. */
 enum status manifest_read_entry(const struct state_table *state,
                                 const char *name, const char *key,
