@@ -105,10 +105,11 @@ bool code_note_is_same(const struct consumer_row *before,
 static enum status read_sum(struct db *db, const struct consumer_row *row,
                             int64_t *sum, struct diag *diag)
 {
+    const struct text id = {row->id, strlen(row->id)};
     bool found;
 
     *sum = 0;
-    return db_query_int64(db, SQL(CHECKPOINT_SUM, db_string(row->id)), sum,
+    return db_query_int64(db, SQL(CHECKPOINT_SUM, db_text_value(id)), sum,
                           &found, diag);
 }
 
