@@ -1,5 +1,6 @@
 -- LuaJIT's collector and compiler must not change what a handler or a spec does.
 local application = require "spec.support.application"
+local folder = require "spec.support.folder"
 
 local app
 
@@ -122,9 +123,25 @@ describe("compiled code", function()
     assert.matches(RIGHT, app:ok("lua", app:write("cases.lua", PRINT)))
   end)
 
-  it("changes no result once the testing kit is loaded, although plain busted starts with the compiler on", function()
+  it("changes no result once the testing kit is loaded, even if the compiler was on", function()
     app = application.new()
     assert.matches(RIGHT, app:ok("lua", app:write("cases.lua", 'jit.on() require "moontide.testing"\n' .. PRINT)))
+  end)
+
+  it("changes no result under plain busted, which starts with the compiler on #wide", function()
+    app = application.new()
+    app:write("spec/cases_spec.lua", ([[assert(jit.status(), "busted has started with the compiler off")
+      require "moontide.testing"
+      it("computes", function() %s end)
+      it("interprets", function() assert.is_false((jit.status())) end)]]):format(PRINT))
+    local lua, modules = folder.source "lua", folder.program:gsub("[^/]*$", "lib", 1)
+    -- A module that was built with ASan loads only if the sanitizer's library comes first.
+    local sanitizer = app:exec("ldd", modules .. "/moontide/core.so").out:match "=> (%S*libasan%S*)"
+    local result = app:exec("busted", "--lua=luajit", { env = {
+      LUA_PATH = ("%s/?.lua;%s/?/init.lua;;"):format(lua, lua), LUA_CPATH = modules .. "/?.so;;",
+      LD_PRELOAD = sanitizer, ASAN_OPTIONS = "detect_leaks=0" } })
+    assert.matches("2 successes / 0 failures / 0 errors", result.out .. result.err)
+    assert.matches(RIGHT, result.out)
   end)
 
   it("does not keep `moontide test` from selecting specs by hundreds of filters", function()
