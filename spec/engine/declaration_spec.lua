@@ -561,7 +561,8 @@ dialect.each(function(database)
       -- The older host cannot run the projection, so it must not become the owner while no other host runs.
       await.logged(older, "has stopped")
       assert.not_matches("continuing with this host's code", older:err())
-      assert.matches("projection 'models' has stopped", table.concat(select(2, status()).problems, "\n"))
+      assert.matches("projection 'models' has stopped: [^\n]*if it was rebuilt with other scripts, deploy those",
+        table.concat(select(2, status()).problems, "\n"))
       run()
       assert.equal("two!", read "A")
       older:signal "TERM"

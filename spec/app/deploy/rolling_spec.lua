@@ -172,7 +172,7 @@ dialect.each(function(database)
       assert.equal("d", app.db:value "SELECT consumer_name FROM CONSUMERS")
     end)
 
-        it("lets an old host restart beside a newer one, which keeps the consumer", function()
+    it("lets an old host restart beside a newer one, which keeps the consumer", function()
       start("old", listener "Paid")
       start("new", listener("Paid", "Refunded"))
       stop "old"
@@ -369,7 +369,7 @@ dialect.each(function(database)
       assert.same({ 40, 20 }, { app:count "seen", app:count "SAGA_INSTANCES WHERE saga_type = 'd'" })
     end)
 
-it("goes back with a reload of unchanged scripts only after the newer hosts have left #slow", function()
+    it("goes back with a reload of unchanged scripts only after the newer hosts have left #slow", function()
       start("old", listener "Paid", tostring(WORKERS))
       start("new", listener("Paid", "Refunded"))
       await_owners(1)
@@ -413,6 +413,17 @@ it("goes back with a reload of unchanged scripts only after the newer hosts have
         assert.matches("nothing has changed", app:ok(on("old", "reload")))
       end)
     end
+
+    it("changes nothing with a reload after a start has rolled back #slow", function()
+      start("old", listener "Paid")
+      start("new", (listener "Paid":gsub("e%.type", '"withdrawn"')))
+      stop "old"
+      stop "new"
+      start "old"
+      assert.matches("nothing has changed", app:ok(on("old", "reload")))
+      append "Paid"
+      await_seen("Paid", 20)
+    end)
 
     it("does not go back with a reload while the new version waits for the partitions' positions #slow", function()
       local function keyed(value)
