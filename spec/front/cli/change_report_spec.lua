@@ -88,6 +88,27 @@ dialect.each(function(database)
       end)
     end
 
+    for scripts, edited in pairs { ["its scripts"] = false, ["its projection"] = true } do
+      it("rebuild promises no wait if an old host beside the new one has " .. scripts .. " #wide", function()
+        app:configure 'partitions = 2, reload = { watch = false }, lease = { heartbeat = "200ms", rebalance = "200ms" }'
+        local old = await.running(app, "run", "--workers", "1")
+        number(2)
+        await.running(app, "run", "--workers", "1")
+        await.logged(old, "from a later deployment")
+        app:ok("rebuild", "p", "--wait")
+        number(1)
+        if edited then
+          app:write("handlers/l.lua",
+            'return require("moontide").listener "l" { start = "now", on = { Never = function() end } }')
+        end
+        assert.not_matches("note:", app:ok("rebuild", "p"))
+        await.state(old, "the replay", function()
+          return application.json.decode(app:moontide("status", "p", "--json").out).consumers[1].state == "RUNNING"
+        end)
+        assert.equal(1, app:json("read", "p", "A")[1].state.n)
+      end)
+    end
+
     it("rebuild knows the former event types after a host has started with the new scripts", function()
       handle_more()
       app:moontide("run", "--until-idle", "--workers", "0")

@@ -1,6 +1,7 @@
 #include "app/deploy/facts/rebuild_notes.h"
 
 #include "app/declared_consumer.h"
+#include "app/deploy/facts/script_record.h"
 #include "app/deploy/facts/type_change.h"
 #include "sql_statements.h"
 
@@ -32,8 +33,10 @@ static enum status read_dropped(const struct state_table *state,
 }
 
 /* Only the owner's version runs a consumer. During a side-by-side rebuild, its
- * hosts can also have the next version, which the manifest then names. */
-static enum status read_hosts(const struct state_table *state,
+ * hosts can also have the next version, which the manifest then names. During a
+ * rollout, a host that does not run the consumer may have this version. */
+static enum status read_hosts(struct application *app,
+                              const struct state_table *state,
                               const struct declaration *d, struct arena *arena,
                               struct rebuild_notes *notes, struct diag *diag)
 {
@@ -54,7 +57,9 @@ static enum status read_hosts(const struct state_table *state,
             state->db,
             SQL(CONSUMER_HOSTS, db_string(name.type), db_string(name.name)),
             &hosts, &found, diag);
-    notes->needs_reload = hosts > 0;
+    if (status == STATUS_OK && hosts > 0)
+        status = script_record_all_run_one_other(app, app->script,
+                                                 &notes->needs_reload, diag);
     return status;
 }
 
@@ -82,7 +87,7 @@ enum status rebuild_notes_read(struct application *app, const char *consumer,
         if (status == STATUS_OK)
             status = read_dropped(&state, d, &row, arena, notes, diag);
         if (status == STATUS_OK)
-            status = read_hosts(&state, d, arena, notes, diag);
+            status = read_hosts(app, &state, d, arena, notes, diag);
     }
     db_rollback(app->db);
     return status;

@@ -13,7 +13,7 @@ struct rebuild_notes {
      * There are none if the manifest does not know that declaration. */
     struct text *dropped;
     size_t ndropped;
-    bool needs_reload; /* the hosts that run it have another version of it */
+    bool needs_reload; /* all running hosts have another version of it */
 };
 
 /** Uses its own transaction. The result lives in `arena`. It is empty unless

@@ -129,11 +129,10 @@ enum status script_record_seen(struct application *app, const struct uuid *host,
     return db_end(app->db, status, diag);
 }
 
-enum status script_record_each_other(struct application *app,
-                                     const struct script *script, db_row_fn fn,
-                                     void *arg, struct diag *diag)
+static enum status each_version(struct application *app, const char *except,
+                                db_row_fn fn, void *arg, struct diag *diag)
 {
-    struct db_value params[] = {db_string(script_version(script)), db_null()};
+    struct db_value params[] = {db_string(except), db_null()};
     int64_t now = 0;
     enum status status = db_now(app->db, &now, diag);
 
@@ -142,6 +141,13 @@ enum status script_record_each_other(struct application *app,
         return status;
     return db_rows_each(app->db, DB_BIND_ALL(SQL_SCRIPT_VERSION_OTHERS, params),
                         fn, arg, diag);
+}
+
+enum status script_record_each_other(struct application *app,
+                                     const struct script *script, db_row_fn fn,
+                                     void *arg, struct diag *diag)
+{
+    return each_version(app, script_version(script), fn, arg, diag);
 }
 
 static enum status take_other(void *alone, struct db_rows *row,
@@ -160,4 +166,32 @@ enum status script_record_is_alone(struct application *app,
     /* The hosts of the testing kit write no records. */
     *alone = app->stand_in == NULL;
     return script_record_each_other(app, script, take_other, alone, diag);
+}
+
+struct census {
+    const char *own;
+    size_t versions;
+    bool has_own;
+};
+
+static enum status count_version(void *arg, struct db_rows *row,
+                                 struct diag *diag)
+{
+    struct census *census = arg;
+
+    (void)diag;
+    census->versions++;
+    census->has_own |= text_equal(db_get_text(row, 0), text_of(census->own));
+    return STATUS_OK;
+}
+
+enum status script_record_all_run_one_other(struct application *app,
+                                            const struct script *script,
+                                            bool *all, struct diag *diag)
+{
+    struct census census = {.own = script_version(script)};
+    enum status status = each_version(app, "", count_version, &census, diag);
+
+    *all = census.versions <= 1 && !census.has_own;
+    return status;
 }

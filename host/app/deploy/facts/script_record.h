@@ -48,4 +48,11 @@ enum status script_record_is_alone(struct application *app,
                                    const struct script *script, bool *alone,
                                    struct diag *diag) MUST_CHECK;
 
+/** Whether the recorded hosts, if any, share one version that differs from
+ * these scripts. */
+enum status script_record_all_run_one_other(struct application *app,
+                                            const struct script *script,
+                                            bool *all,
+                                            struct diag *diag) MUST_CHECK;
+
 #endif
