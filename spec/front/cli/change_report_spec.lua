@@ -88,26 +88,52 @@ dialect.each(function(database)
       end)
     end
 
+    -- Leaves an old host beside a new one that runs the projection, and restores the old scripts.
+    local function roll_out_and_revert()
+      app:configure 'partitions = 2, reload = { watch = false }, lease = { heartbeat = "200ms", rebalance = "200ms" }'
+      local old = await.running(app, "run", "--workers", "1")
+      number(2)
+      local new = await.running(app, "run", "--workers", "1")
+      await.logged(old, "from a later deployment")
+      app:ok("rebuild", "p", "--wait")
+      assert.equal("2", app.db:value "SELECT n FROM p")
+      number(1)
+      return old, new
+    end
+
     for scripts, edited in pairs { ["its scripts"] = false, ["its projection"] = true } do
       it("rebuild promises no wait if an old host beside the new one has " .. scripts .. " #wide", function()
-        app:configure 'partitions = 2, reload = { watch = false }, lease = { heartbeat = "200ms", rebalance = "200ms" }'
-        local old = await.running(app, "run", "--workers", "1")
-        number(2)
-        await.running(app, "run", "--workers", "1")
-        await.logged(old, "from a later deployment")
-        app:ok("rebuild", "p", "--wait")
-        number(1)
+        local old = roll_out_and_revert()
         if edited then
           app:write("handlers/l.lua",
             'return require("moontide").listener "l" { start = "now", on = { Never = function() end } }')
         end
         assert.not_matches("note:", app:ok("rebuild", "p"))
-        await.state(old, "the replay", function()
-          return application.json.decode(app:moontide("status", "p", "--json").out).consumers[1].state == "RUNNING"
-        end)
-        assert.equal(1, app:json("read", "p", "A")[1].state.n)
+        await.value(old, app.db, "SELECT n FROM p", 1)
       end)
     end
+
+    it("rebuild promises no wait if the only recorded host has its scripts #wide", function()
+      local old = roll_out_and_revert()
+      -- A host keeps running if it cannot write its record.
+      local records = " FROM SCRIPT_VERSIONS WHERE seen_at IS NOT NULL"
+      await.value(old, app.db, "SELECT count(*)" .. records, 2)
+      app.db:execute(("DELETE FROM SCRIPT_VERSIONS WHERE id = '%s'"):format(app.db:value("SELECT id" .. records
+        .. " ORDER BY loaded_at DESC LIMIT 1")))
+      assert.not_matches("note:", app:ok("rebuild", "p"))
+      await.value(old, app.db, "SELECT n FROM p", 1)
+    end)
+
+    it("rebuild waits for a reload again after the old host has stopped #wide", function()
+      local old, new = roll_out_and_revert()
+      old:signal "TERM"
+      assert.equal(0, old:wait(60).code, old:err())
+      assert.matches("the rebuild waits for `moontide reload`", app:ok("rebuild", "p"))
+      await.problem(new, "p")
+      assert.equal("2", app.db:value "SELECT n FROM p")
+      app:ok "reload"
+      await.value(new, app.db, "SELECT n FROM p", 1)
+    end)
 
     it("rebuild knows the former event types after a host has started with the new scripts", function()
       handle_more()
