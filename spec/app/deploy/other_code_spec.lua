@@ -75,6 +75,7 @@ dialect.only("postgres", function(database)
       local edited = await.ready(launch "edited")
       await.frozen(edited, app.db) -- otherwise it could be the one that waits for the lock
       interrupt "original"
+      assert.is_true(is_recorded()) -- once the host continues, it can write a lost record again
       edited:signal_all "CONT"
       apply_and_revert(edited)
       assert.is_true(is_noted())
