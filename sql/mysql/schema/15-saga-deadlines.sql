@@ -20,6 +20,8 @@ CREATE TABLE IF NOT EXISTS ${saga_deadlines_table} (
     attempts       INT NOT NULL DEFAULT 0,
     next_retry_at  DATETIME(6),
     failure_reason VARCHAR(1000),
+    failure_class  VARCHAR(32),
+    stack_trace    TEXT,
     CONSTRAINT uq_${saga_deadlines_table} UNIQUE (saga_type, saga_id, name),
     INDEX idx_${saga_deadlines_table}_due_at (due_at),
     INDEX idx_${saga_deadlines_table}_next (saga_type, next_retry_at, id, partition_no)

@@ -20,6 +20,8 @@ CREATE TABLE IF NOT EXISTS ${saga_deadlines_table} (
     attempts       INTEGER       NOT NULL DEFAULT 0,
     next_retry_at  TIMESTAMPTZ,
     failure_reason VARCHAR(1000),
+    failure_class  VARCHAR(32)   COLLATE "C",
+    stack_trace    TEXT,
     CONSTRAINT uq_${saga_deadlines_table} UNIQUE (saga_type, saga_id, name)
 );
 

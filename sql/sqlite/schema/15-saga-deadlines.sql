@@ -21,6 +21,8 @@ CREATE TABLE IF NOT EXISTS ${saga_deadlines_table} (
     attempts       INTEGER NOT NULL DEFAULT 0,
     next_retry_at  TEXT,
     failure_reason TEXT    CHECK (length(failure_reason) <= 1000),
+    failure_class  TEXT    CHECK (length(failure_class) <= 32),
+    stack_trace    TEXT,
     CONSTRAINT uq_${saga_deadlines_table} UNIQUE (saga_type, saga_id, name)
 ) STRICT;
 
