@@ -2,7 +2,6 @@
 
 #include "app/call_connection.h"
 #include "app/feature.h"
-#include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "base/sizes.h"
@@ -54,19 +53,6 @@ struct aggregates_options declared_consumer_aggregates(struct application *app)
 
     options.declarations = script_aggregates(app->script, &options.count);
     return options;
-}
-
-enum status declared_consumer_prepare_commands(struct application *app,
-                                               const struct script *script,
-                                               struct diag *diag)
-{
-    size_t count;
-
-    (void)script_aggregates(script, &count);
-    return count > 0 && script_is_strict(script)
-               ? optional_tables_require(app, TABLE_BIT(TABLE_COMMAND_DIGESTS),
-                                         diag)
-               : STATUS_OK;
 }
 
 static bool is_unconfined(const struct settings *settings)

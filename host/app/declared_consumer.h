@@ -68,10 +68,4 @@ enum status declared_consumer_find(const struct application *app,
  * must be loaded. */
 struct aggregates_options declared_consumer_aggregates(struct application *app);
 
-/** Requires the optional table that the script's commands need, outside a
- * transaction; see optional_tables_require. */
-enum status declared_consumer_prepare_commands(struct application *app,
-                                               const struct script *script,
-                                               struct diag *diag) MUST_CHECK;
-
 #endif

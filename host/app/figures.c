@@ -130,7 +130,7 @@ enum status figures_add(struct application *app, const struct figure_set *set,
     enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
-    if (status != STATUS_OK || !state.writable)
+    if (status != STATUS_OK)
         return status;
     status = db_begin(app->db, diag);
     if (status == STATUS_OK)

@@ -3,8 +3,7 @@
  *
  * A process counts in memory, and adds its counts now and then, outside its
  * batches. Each set is one row of MOONTIDE_STATE. An erasure does not search
- * that table, so no text may come from an event. Without the table, nothing is
- * stored.
+ * that table, so no text may come from an event.
  */
 #ifndef HOST_APP_FIGURES_H
 #define HOST_APP_FIGURES_H

@@ -1,6 +1,5 @@
 #include "app/first_names.h"
 
-#include "app/optional_tables.h"
 #include "sql_statements.h"
 
 #define STATE_KIND "first-name"
@@ -8,12 +7,11 @@
 /* The rows that show that a name has done work. */
 static const struct {
     enum first_name_kind kind;
-    enum table_id table;
     enum sql_statement statement;
 } TRACES[] = {
-    {FIRST_NAME_INBOX, TABLE_INBOX_STATE, SQL_FIRST_NAME_IN_COUNTERS},
-    {FIRST_NAME_INBOX, TABLE_INBOX_MARKS, SQL_FIRST_NAME_IN_MARKS},
-    {FIRST_NAME_OUTBOX, TABLE_OUTBOX_CLAIMS, SQL_FIRST_NAME_IN_CLAIMS},
+    {FIRST_NAME_INBOX, SQL_FIRST_NAME_IN_COUNTERS},
+    {FIRST_NAME_INBOX, SQL_FIRST_NAME_IN_MARKS},
+    {FIRST_NAME_OUTBOX, SQL_FIRST_NAME_IN_CLAIMS},
 };
 
 struct reading {
@@ -45,8 +43,7 @@ static enum status has_worked(const struct reading *r,
     for (size_t i = 0;
          status == STATUS_OK && !*found && i < sizeof(TRACES) / sizeof(*TRACES);
          i++)
-        if (TRACES[i].kind == kind &&
-            optional_tables_can_read(r->app, TRACES[i].table))
+        if (TRACES[i].kind == kind)
             status = db_query_int64(r->app->db,
                                     DB_BIND(TRACES[i].statement, param), &one,
                                     found, diag);
@@ -152,7 +149,7 @@ enum status first_names_record(const struct state_table *state,
     const struct first_name *list = script_first_names(script, &count);
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; status == STATUS_OK && state->writable && i < count; i++)
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (list[i].nrenamed_from > 0)
             status = state_table_put(state, STATE_KIND, list[i].name,
                                      first_name_word(list[i].kind),

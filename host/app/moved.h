@@ -3,7 +3,7 @@
  * Hosts and other writers refuse a marked database, because a warning would
  * come too late to prevent repeated messages and calls.
  *
- * The mark is a row of MOONTIDE_STATE, which earlier releases ignore. Its key
+ * The mark is a row of MOONTIDE_STATE. Its key
  * is the time, and its value is the target's URL without the password.
  */
 #ifndef HOST_APP_MOVED_H

@@ -3,7 +3,6 @@
 #include "app/application.h"
 #include "app/status/status_word.h"
 #include "sql_statements.h"
-#include "store/schema/schema.h"
 
 #define LARGE_ROWS 1000000
 
@@ -21,13 +20,9 @@ static void note(struct application *app, struct status_report *report,
     const struct names *names = &app->settings->names;
     enum table_id like;
     struct diag ignored;
-    bool exists = false;
     int64_t rows = 0;
 
     if (catalog_raw(db_dialect(app->db), size).data != NULL &&
-        schema_has_table(app->db, names, table, &exists, &ignored) ==
-            STATUS_OK &&
-        exists &&
         db_rows_each(app->db, DB_BIND(size), take_rows, &rows, &ignored) ==
             STATUS_OK &&
         rows >= LARGE_ROWS)

@@ -6,8 +6,8 @@
 
 #include "app/status/status.h"
 
-/** Call it outside a transaction. Errors are ignored, because the tables are
- * optional. */
+/** Call it outside a transaction. Errors are ignored, because a role may be
+ * denied the statistics. */
 void status_growth_note(struct application *app, struct status_report *report);
 
 #endif

@@ -1,7 +1,5 @@
 #include "front/kit/test_publisher.h"
 
-#include "app/deploy/plan/needed_rights.h"
-#include "app/optional_tables.h"
 #include "feature/outbox/host_outbox.h"
 #include "feature/outbox/publishing.h"
 #include "front/kit/core_module.h"
@@ -124,9 +122,7 @@ static int method_relaying(lua_State *L)
     host->settings.outbox_relay = true;
     app->outbox.hlc = &app->hlc;
     if (!app->stages_only &&
-        (publishing_inspect(app, app->script, &diag) != STATUS_OK ||
-         optional_tables_require(app, needed_rights_tables(app, app->script),
-                                 &diag) != STATUS_OK))
+        publishing_inspect(app, app->script, &diag) != STATUS_OK)
         return luaL_error(L, "%s", diag.message);
     return 0;
 }

@@ -104,7 +104,7 @@ static bool fits(struct activations *all, struct activation *activation,
         former->owner.role == OWNER_RETIRED ||
         release_is_displaced(&all->release))
         return false;
-    if (!former->known || !all->state.writable)
+    if (!former->known)
         return abandoned &&
                owner_has_declaration_of(&former->owner, d->version);
     if (!(later || abandoned) || !predecessor_reads_same(former, d) ||

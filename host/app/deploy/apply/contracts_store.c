@@ -1,7 +1,6 @@
 #include "app/deploy/apply/contracts_store.h"
 
 #include "app/deploy/plan/contracts.h"
-#include "app/optional_tables.h"
 
 static enum status store(struct db *db, const struct contracts *changed,
                          struct diag *diag)
@@ -25,17 +24,8 @@ enum status contracts_store(struct application *app,
     enum status status = contracts_find_changed(app, script, &arena, &changed,
                                                 diag);
 
-    if (contracts_are_unusable(status) && app->settings->schema_create)
-        status = optional_tables_require(app, TABLE_BIT(TABLE_EVENT_CONTRACTS),
-                                         diag);
     if (status == STATUS_OK && changed.count > 0)
         status = store(app->db, &changed, diag);
     arena_free(&arena);
-    if (!contracts_are_unusable(status))
-        return status;
-    log_write(&app->log, LOG_INFO, NULL,
-              "changes of event fields are checked only on reload: %s; run "
-              "`moontide schema upgrade`, and grant access to %s",
-              diag->message, changed.table.name);
-    return STATUS_OK;
+    return status;
 }

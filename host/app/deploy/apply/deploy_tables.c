@@ -3,9 +3,7 @@
 #include "app/deploy/apply/closing_prepare.h"
 #include "app/deploy/apply/contracts_store.h"
 #include "app/deploy/facts/table_change.h"
-#include "app/deploy/plan/needed_rights.h"
 #include "app/feature.h"
-#include "app/optional_tables.h"
 #include "app/rebuild/old_rows.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/table_setup.h"
@@ -13,8 +11,6 @@
 #include "app/typed_events.h"
 #include "driver/net/http_client.h"
 #include "engine/rows/former.h"
-#include "model/saga/saga_steps.h"
-#include "script/value/sql_names.h"
 #include "store/schema/statistics.h"
 #include "store/topic/read_model_topic.h"
 
@@ -41,23 +37,6 @@ static enum status locate(const struct declaration *d, enum status status,
     return status != STATUS_OK && d != NULL
                ? diag_wrap(diag, "%s:%d", d->file, d->line)
                : status;
-}
-
-/* The tables that the scripts require, or that their files name. */
-static table_bits host_tables(const struct table_setup *setup)
-{
-    const struct names *names = &setup->app->settings->names;
-    table_bits tables = needed_rights_tables(setup->app, setup->script);
-
-    for (size_t i = 0; i < setup->count; i++) {
-        const struct text sql = setup->items[i].declaration->tables_sql;
-
-        for (enum table_id id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
-            if (sql.len > 0 && sql_names_has(sql, db_dialect(setup->app->db),
-                                             names->table[id]))
-                tables |= TABLE_BIT(id);
-    }
-    return tables;
 }
 
 /* A starting host retries a rename with its projection. A side-by-side reader
@@ -95,8 +74,6 @@ static enum status run_setup(struct deploy_tables *t,
                                 .defers = may_defer_renames(t->plan)};
     enum status status;
 
-    if (creates && !t->app->tables_surveyed)
-        setup.host_tables = host_tables(&setup);
     status = table_setup_run(&setup, diag);
     t->committed = status == STATUS_OK;
     if (setup.failed != NULL &&
@@ -172,65 +149,18 @@ enum status deploy_tables_restore(struct application *app,
                                : status;
 }
 
-static enum status prepare_call_keys(struct application *app, struct diag *diag)
+static enum status prepare_features(struct application *app,
+                                    const struct script *script,
+                                    struct diag *diag)
 {
     struct http_options *http = http_client_options(app->http);
-    enum status status = optional_tables_try(app, TABLE_BIT(TABLE_CALL_KEYS),
-                                             &http->keeps_keys, diag);
+    enum status status = feature_run(FEATURE_PREPARE_TABLES, app, script, diag);
 
-    if (status == STATUS_OK)
-        http->reads_keys = http->keeps_keys ||
-                           optional_tables_can_read(app, TABLE_CALL_KEYS);
-    return status;
-}
-
-static enum status prepare_saga_rounds(struct application *app,
-                                       const struct script *script,
-                                       struct diag *diag)
-{
-    const table_bits table = TABLE_BIT(TABLE_SAGA_ROUNDS);
-    size_t count;
-    const struct declaration *list = script_declarations(script, &count);
-    bool has_steps = false;
-
-    for (const struct declaration *d = list; d < list + count; d++) {
-        has_steps |= d->nsteps > 0;
-        if (!saga_steps_have_calls(d->steps, d->nsteps))
-            continue;
-        if (optional_tables_require(app, table, diag) != STATUS_OK)
-            return diag_wrap(diag, "%s:%d: saga '%s' has a step with `call`",
-                             d->file, d->line, d->name);
-        app->has_saga_rounds = true;
-        return STATUS_OK;
-    }
-    return has_steps
-               ? optional_tables_try(app, table, &app->has_saga_rounds, diag)
-               : STATUS_OK;
-}
-
-static enum status prepare_host_tables(struct application *app,
-                                       const struct script *script,
-                                       struct diag *diag)
-{
-    bool has_state;
-    enum status status = prepare_saga_rounds(app, script, diag);
-
-    if (status == STATUS_OK)
-        status = optional_tables_require(app, needed_rights_tables(app, script),
-                                         diag);
-    if (status == STATUS_OK)
-        status = feature_run(FEATURE_PREPARE_TABLES, app, script, diag);
+    app->has_saga_rounds = true;
+    app->has_failure_traces = true;
+    http->keeps_keys = http->reads_keys = true;
     if (status == STATUS_OK)
         status = typed_events_create(app, script, diag);
-    if (status == STATUS_OK)
-        status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
-                                     &app->has_failure_traces, diag);
-    if (status == STATUS_OK)
-        status = optional_tables_try(app, TABLE_BIT(TABLE_STATE), &has_state,
-                                     diag);
-    if (status == STATUS_OK && app->settings->http_allow != NULL &&
-        app->settings->http_allow[0] != NULL)
-        status = prepare_call_keys(app, diag);
     return status == STATUS_OK ? typed_events_record(app, script, diag)
                                : status;
 }
@@ -239,16 +169,12 @@ enum status deploy_tables_create(struct deploy_tables *t, struct diag *diag)
 {
     size_t count;
     const struct declaration *list = script_declarations(t->script, &count);
-    enum status status = t->exist ? STATUS_OK
-                                  : optional_tables_survey(t->app, diag);
+    enum status status = prepare_declared(
+        t, script_event_types(t->script)->nlisteners, list, count, diag);
 
-    if (status == STATUS_OK)
-        status = prepare_declared(t, script_event_types(t->script)->nlisteners,
-                                  list, count, diag);
-    if (status == STATUS_OK && !t->exist)
-        status = prepare_host_tables(t->app, t->script, diag);
-    t->app->tables_surveyed = false;
-    return status;
+    return status == STATUS_OK && !t->exist
+               ? prepare_features(t->app, t->script, diag)
+               : status;
 }
 
 enum status deploy_tables_record(const struct deploy_tables *t,

@@ -193,7 +193,7 @@ enum status handover_apply(const struct activations *activations,
                 handover_object_to_waiting(
                     &takers[i], activations->list[c].declaration->name);
     }
-    if (status == STATUS_OK && activations->state.writable)
+    if (status == STATUS_OK)
         status = record(&activations->state, m, takers, diag);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
         status = hold_returning(activations, m, &m->parties[i], diag);

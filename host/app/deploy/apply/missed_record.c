@@ -103,7 +103,7 @@ enum status missed_record_open(struct activations *all, const struct moves *m,
 {
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; all->state.writable && i < m->nparties; i++)
+    for (size_t i = 0; i < m->nparties; i++)
         for (size_t c = 0; status == STATUS_OK && c < all->count; c++)
             if (all->list[c].declaration == m->parties[i].d)
                 status = open_all(all, m, &m->parties[i],
@@ -179,8 +179,6 @@ enum status missed_record_close(struct activations *all, const struct moves *m,
 {
     enum status status = STATUS_OK;
 
-    if (!all->state.writable)
-        return STATUS_OK;
     for (const struct activation *c = all->list; c < all->list + all->count;
          c++)
         for (size_t s = 0; status == STATUS_OK && s < c->declaration->nsources;

@@ -19,7 +19,6 @@
 #include "app/deploy/apply/renaming.h"
 
 #include "app/deploy/plan/consumer_rename.h"
-#include "app/optional_tables.h"
 #include "engine/rows/checkpoint.h"
 #include "engine/rows/former.h"
 #include "model/saga/saga_table.h"
@@ -61,8 +60,7 @@ static enum status move_manifest(const struct consumer_rename *r,
     return status;
 }
 
-static enum status move(struct consumer_rename *r, bool has_associations,
-                        struct diag *diag)
+static enum status move(struct consumer_rename *r, struct diag *diag)
 {
     struct application *app = r->plan->app;
     const struct consumer_name former = {declaration_consumer_type(r->d),
@@ -84,7 +82,7 @@ static enum status move(struct consumer_rename *r, bool has_associations,
         {saga, SQL_RENAME_SAGA_INSTANCES, r->former, to},
         {saga, SQL_RENAME_SAGA_DEADLINES, r->former, to},
         {saga, SQL_RENAME_SAGA_STEPS, r->former, to},
-        {saga && has_associations, SQL_RENAME_SAGA_ASSOCIATIONS, r->former, to},
+        {saga, SQL_RENAME_SAGA_ASSOCIATIONS, r->former, to},
     };
     enum status status = STATUS_OK;
 
@@ -124,8 +122,7 @@ static enum status hold(struct consumer_rename *r, struct diag *diag)
                : status;
 }
 
-static enum status change(struct consumer_rename *r, bool has_associations,
-                          struct diag *diag)
+static enum status change(struct consumer_rename *r, struct diag *diag)
 {
     const struct plan *plan = r->plan;
     struct application *app = plan->app;
@@ -151,7 +148,7 @@ static enum status change(struct consumer_rename *r, bool has_associations,
         status = former_write(app->db, former_name_of(&name, &r->arena), NULL,
                               diag);
     if (status != STATUS_OK || r->former != NULL)
-        return status == STATUS_OK ? move(r, has_associations, diag) : status;
+        return status == STATUS_OK ? move(r, diag) : status;
     if (!r->own.exists && plan->occasion == PLAN_START &&
         (plan_has(plan, CHANGE_LIKELY_RENAME, name.name) ||
          plan_has(plan, CHANGE_MOVED, name.name)))
@@ -164,9 +161,6 @@ enum status renaming_apply(const struct plan *plan, struct diag *diag)
     struct application *app = plan->app;
     size_t count;
     const struct declaration *list = script_declarations(plan->script, &count);
-    const bool has_associations = plan_has(plan, CHANGE_RENAMED, NULL) &&
-                                  optional_tables_can_read(
-                                      app, TABLE_SAGA_ASSOCIATIONS);
     enum status status = STATUS_OK;
 
     for (const struct declaration *d = list;
@@ -177,7 +171,7 @@ enum status renaming_apply(const struct plan *plan, struct diag *diag)
             continue;
         status = db_begin(app->db, diag);
         if (status == STATUS_OK)
-            status = change(&r, has_associations, diag);
+            status = change(&r, diag);
         status = db_end(app->db, status, diag);
         if (status == STATUS_OK && r.former != NULL)
             log_write(
@@ -192,13 +186,11 @@ enum status renaming_restore(struct application *app,
                              const struct declaration *d, struct diag *diag)
 {
     const struct plan plan = {.app = app, .script = app->script};
-    const bool has_associations = optional_tables_can_read(
-        app, TABLE_SAGA_ASSOCIATIONS);
     struct consumer_rename r = {.plan = &plan, .d = d};
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = change(&r, has_associations, diag);
+        status = change(&r, diag);
     status = db_end(app->db, status, diag);
     arena_free(&r.arena);
     return status;

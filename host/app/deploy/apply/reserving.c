@@ -60,8 +60,7 @@ static enum status each_subject(struct survey *survey, subject_fn fn,
     enum status status = STATUS_OK;
 
     for (const struct declaration *d = list;
-         status == STATUS_OK && known->state.writable && d < list + count;
-         d++) {
+         status == STATUS_OK && d < list + count; d++) {
         struct subject s = {.name = {declaration_consumer_type(d), d->name},
                             .change = {app, app->script, d, &s.former, false}};
         bool later;

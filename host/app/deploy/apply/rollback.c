@@ -105,7 +105,7 @@ static enum status pursue(struct activations *known, struct rollback *r,
     *due = count_silence(app, r, &later, elapsed);
     if (!r->reserves || (strcmp(later.owners, r->owners) == 0 && !was_away))
         return STATUS_OK;
-    r->has_reserved = known->state.writable;
+    r->has_reserved = true;
     memcpy(r->owners, later.owners, sizeof(r->owners));
     return reserving_store(app, r->instance, diag);
 }
@@ -115,8 +115,7 @@ static bool may_abandon(const struct activations *known)
     const struct release *release = &known->release;
 
     return known->deployment->app->settings->deploy_abandon_after_us > 0 &&
-           known->state.writable && release_is_older(release) &&
-           release->deployed != release->number;
+           release_is_older(release) && release->deployed != release->number;
 }
 
 static enum status watch(struct activations *known, struct rollback *r,
@@ -166,7 +165,7 @@ enum status rollback_poll(struct application *app, struct rollback *r,
         r->watches = false;
         status = pursue(&known, r, due, diag);
     } else if (status == STATUS_OK) {
-        *due = release_is_displaced(release) && known.state.writable;
+        *due = release_is_displaced(release);
         r->watches = may_abandon(&known);
         status = end_request(&known, r, diag);
         if (status == STATUS_OK && r->watches)

@@ -115,12 +115,6 @@ static enum status load_problems(struct late_step *s, struct diag *diag)
 {
     struct application *app = s->app;
     struct text *ids = arena_alloc(s->arena, s->ncommands * sizeof(*ids));
-    bool readable;
-    const enum status status = saga_problems_readable(
-        app->db, &app->settings->names, &readable, diag);
-
-    if (status != STATUS_OK || !readable)
-        return status;
     for (size_t i = 0; i < s->ncommands; i++) {
         char id[UUID_TEXT_LEN + 1];
 

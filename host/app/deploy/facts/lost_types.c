@@ -147,7 +147,7 @@ enum status lost_types_record(struct application *app,
                               const struct script *script, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct state_table state = {.writable = false};
+    struct state_table state;
     struct lost_types lost = {
         .app = app, .script = script, .state = &state, .arena = &arena};
     enum status status = STATUS_OK;
@@ -156,7 +156,7 @@ enum status lost_types_record(struct application *app,
     (void)script_aggregates(script, &count);
     if (count > 0)
         status = state_table_open(&state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK && state.writable)
+    if (status == STATUS_OK && count > 0)
         status = lost_types_find(&lost, diag);
     if (status == STATUS_OK && lost.count > 0)
         status = store(&lost, diag);

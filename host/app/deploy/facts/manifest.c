@@ -326,7 +326,7 @@ enum status manifest_put(const struct state_table *state,
 {
     const char *was = manifest_get(stored, entry->name, entry->key);
 
-    if (!state->writable || (was != NULL && strcmp(was, entry->value) == 0))
+    if (was != NULL && strcmp(was, entry->value) == 0)
         return STATUS_OK;
     if (!db_in_transaction(state->db))
         return state_table_put(state, MANIFEST_KIND, entry->name, entry->key,

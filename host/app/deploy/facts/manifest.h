@@ -57,7 +57,7 @@ struct manifest {
 struct manifest manifest_describe(const struct script *script,
                                   struct arena *arena);
 
-/** The result lives in `arena`. It is empty if the table cannot be read. */
+/** The result lives in `arena`.  */
 enum status manifest_read(const struct state_table *state, struct arena *arena,
                           struct manifest *manifest,
                           struct diag *diag) MUST_CHECK;
@@ -82,8 +82,7 @@ const char *manifest_successes_key(const char *step_key, struct arena *arena);
 void manifest_destination(const struct publisher *publisher,
                           char out[DIGEST_LEN + 1]);
 
-/** Writes one entry unless `stored` has it, in the caller's transaction. Does
- * nothing unless the table is writable. */
+/** Writes one entry unless `stored` has it, in the caller's transaction. */
 enum status manifest_put(const struct state_table *state,
                          const struct manifest *stored,
                          const struct state_row *entry,

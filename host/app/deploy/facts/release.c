@@ -128,7 +128,7 @@ enum status release_begin_rollback(const struct state_table *state,
                                    const struct release *release,
                                    struct diag *diag)
 {
-    if (!state->writable || !release_is_older(release) || release->is_disturbed)
+    if (!release_is_older(release) || release->is_disturbed)
         return STATUS_OK;
     return state_table_put(state, ROLLBACK_KIND,
                            digits_of(release->newest).text, BEGUN, "", diag);
@@ -138,10 +138,9 @@ enum status release_request(const struct state_table *state,
                             const struct script *script,
                             const struct release *release, struct diag *diag)
 {
-    return state->writable ? state_table_put(state, ROLLBACK_KIND,
-                                             digits_of(release->newest).text,
-                                             script_version(script), "", diag)
-                           : STATUS_OK;
+    return state_table_put(state, ROLLBACK_KIND,
+                           digits_of(release->newest).text,
+                           script_version(script), "", diag);
 }
 
 enum status release_watch(const struct state_table *state,
@@ -185,7 +184,7 @@ static enum status write_rollback(const struct state_table *state,
     const struct digits name = digits_of(newest);
     enum status status;
 
-    if (!state->writable || release->count <= 1 || release->number == newest)
+    if (release->count <= 1 || release->number == newest)
         return STATUS_OK;
     if (release->number > newest)
         return state_table_delete(state, ROLLBACK_KIND, name.text, NULL, diag);
@@ -227,9 +226,9 @@ enum status release_number(const struct state_table *state,
     char text[48];
     enum status status = STATUS_OK;
 
-    if (!state->writable || (release->number > 0 && !returns(release) &&
-                             !release_is_displaced(release) &&
-                             !(renumbers && release->number < release->newest)))
+    if (release->number > 0 && !returns(release) &&
+        !release_is_displaced(release) &&
+        !(renumbers && release->number < release->newest))
         return STATUS_OK;
     for (size_t i = 0; i < release->count; i++)
         if (number_of(release->all[i].value) > release->newest)

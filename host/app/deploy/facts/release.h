@@ -11,7 +11,6 @@
 #include "app/application.h"
 #include "app/deploy/facts/manifest.h"
 
-/** All numbers are 0 without MOONTIDE_STATE. */
 struct release {
     int64_t number;    /* 0: the scripts were never deployed */
     int64_t first;     /* their number before any renumbering */

@@ -25,7 +25,7 @@ enum status unsupervised_hosts_add(struct application *app,
     enum status status = state_table_open(&state, app->db,
                                           &app->settings->names, diag);
 
-    if (status != STATUS_OK || !state.writable)
+    if (status != STATUS_OK)
         return status;
     status = state_table_list(&state, KIND, NULL, &arena, &rows, &count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {

@@ -9,8 +9,7 @@
 #include "app/deploy/facts/release.h"
 
 /** Stores the running scripts for a live instance, and deletes the rows of dead
- * ones. An instance that may have seemed dead must therefore call it again.
- * Does nothing if MOONTIDE_STATE cannot be written. */
+ * ones. An instance that may have seemed dead must therefore call it again. */
 enum status unsupervised_hosts_add(struct application *app,
                                    const char *instance,
                                    struct diag *diag) MUST_CHECK;

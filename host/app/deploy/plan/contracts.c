@@ -69,25 +69,6 @@ static enum status take_stored(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-static void take_running(struct review *review, const struct script *running)
-{
-    for (size_t i = 0; i < review->count; i++) {
-        const struct event_type *type = event_types_find(
-            script_event_types(running), review->names[i]);
-
-        if (!has_contract(type))
-            continue;
-        review->items[i].revision = type->revision;
-        review->items[i].earlier = written(review, type);
-    }
-}
-
-bool contracts_are_unusable(enum status status)
-{
-    return status == STATUS_PERMANENT || status == STATUS_REFUSED ||
-           status == STATUS_CONFIG;
-}
-
 static bool is_compatible(const struct review *review,
                           const struct contract *contract)
 {
@@ -148,11 +129,8 @@ static enum status review_all(struct review *review, struct application *app,
         return STATUS_OK;
     status = db_lookup(app->db, &changed->table, review->names, review->count,
                        take_stored, review, diag);
-    if (status != STATUS_OK && !contracts_are_unusable(status))
+    if (status != STATUS_OK)
         return status;
-    if (status != STATUS_OK && review->plan != NULL &&
-        review->plan->occasion == PLAN_RELOAD)
-        take_running(review, app->script);
     changed->rows = arena_alloc(review->arena, review->count * NCOLUMNS *
                                                    sizeof(*changed->rows));
     changed->count = judge(review, changed->rows);
@@ -163,10 +141,8 @@ enum status contracts_inspect(struct plan *plan, struct diag *diag)
 {
     struct review review = {.plan = plan, .arena = &plan->arena};
     struct contracts changed;
-    enum status status = review_all(&review, plan->app, plan->script, &changed,
-                                    diag);
 
-    return contracts_are_unusable(status) ? STATUS_OK : status;
+    return review_all(&review, plan->app, plan->script, &changed, diag);
 }
 
 enum status contracts_find_changed(struct application *app,

@@ -18,16 +18,11 @@ struct contracts {
     size_t count;
 };
 
-/** Lists the new and the compatibly changed contracts in `arena`. If the table
- * is unusable, it fails and lists all. */
+/** Lists the new and the compatibly changed contracts in `arena`. */
 enum status contracts_find_changed(struct application *app,
                                    const struct script *script,
                                    struct arena *arena,
                                    struct contracts *changed,
                                    struct diag *diag) MUST_CHECK;
-
-/** Whether the status means that the table is missing or the user may not use
- * it. */
-bool contracts_are_unusable(enum status status);
 
 #endif

@@ -20,7 +20,6 @@
 #include "app/deploy/plan/stored_moves.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/feature.h"
-#include "app/optional_tables.h"
 #include "base/json.h"
 
 #include <stdio.h>
@@ -335,8 +334,6 @@ static enum status inspect_settings(struct plan *plan, struct diag *diag)
 static enum status read_previous(struct plan *plan, struct diag *diag)
 {
     struct application *app = plan->app;
-    size_t count;
-    const struct declaration *list = script_declarations(plan->script, &count);
     enum status status = state_table_open(&plan->state, app->db,
                                           &app->settings->names, diag);
 
@@ -346,10 +343,6 @@ static enum status read_previous(struct plan *plan, struct diag *diag)
     if (status == STATUS_OK)
         status = release_read(&plan->state, &plan->previous, plan->script,
                               &plan->arena, &plan->release, diag);
-    for (size_t i = 0; i < count && !plan->has_associations; i++)
-        plan->has_associations = list[i].nassociations > 0 &&
-                                 optional_tables_can_read(
-                                     app, TABLE_SAGA_ASSOCIATIONS);
     if (plan->previous.count == 0 && plan->occasion == PLAN_RELOAD)
         plan->previous = manifest_describe(app->script, &plan->arena);
     return status;

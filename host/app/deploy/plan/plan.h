@@ -57,7 +57,6 @@ struct plan {
     struct release release;
     struct moves moves;
     struct type_scan scan;
-    bool has_associations;    /* their optional table can be read */
     struct rekeying *rekeyed; /* the consumers that get other keys */
     size_t nrekeyed;
     struct finding *findings;

@@ -1,6 +1,5 @@
 #include "app/deploy/plan/plan_corrections.h"
 
-#include "app/optional_tables.h"
 #include "model/event_correction.h"
 #include "store/topic/topic_lookup.h"
 
@@ -51,8 +50,6 @@ static enum status search_archives(struct search *s, struct diag *diag)
         app->settings->names.table[TABLE_ARCHIVED_EVENTS], columns, 2, DB_HOST};
     const struct text id = text_of(s->id_text);
 
-    if (!optional_tables_can_read(app, TABLE_ARCHIVED_EVENTS))
-        return STATUS_OK;
     return db_lookup(app->db, &table, &id, 1, take_archived, s, diag);
 }
 

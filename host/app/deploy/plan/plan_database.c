@@ -161,25 +161,14 @@ enum status plan_database_tags(struct plan *plan, struct diag *diag)
     const struct tag_index index = tagging_index(app, plan->script);
     struct tag_trigger_survey survey = {.state = TAG_TRIGGER_SOUND};
     struct tag_rules rules = {.count = 0};
-    bool exists = false;
-    enum status status;
+    enum status status = db_begin_read(app->db, diag);
 
-    if (!tagging_is_used(plan->script) &&
-        !optional_tables_can_read(app, TABLE_TAG_RULES))
-        return STATUS_OK;
-    status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
-        status = schema_has_table(app->db, index.names, TABLE_TAG_RULES,
-                                  &exists, diag);
-    if (status == STATUS_OK && exists)
         status = tag_rules_read(&index, &plan->arena, &rules, diag);
     /* The first rule installs the trigger. */
     if (status == STATUS_OK && rules.count > 0 && tagging_is_used(plan->script))
         status = tag_trigger_survey(&index, TAG_TRIGGER_READ, &survey, diag);
     db_rollback(app->db);
-    /* A table of an unused feature may have any shape. */
-    if (status == STATUS_PERMANENT && !tagging_is_used(plan->script))
-        return STATUS_OK;
     if (status == STATUS_OK)
         judge_tags(plan, &rules);
     if (status == STATUS_OK && survey.state != TAG_TRIGGER_SOUND)

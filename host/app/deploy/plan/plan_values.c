@@ -1,6 +1,5 @@
 #include "app/deploy/plan/plan_values.h"
 
-#include "app/optional_tables.h"
 #include "app/tag_changes.h"
 #include "app/tagging.h"
 #include "model/tags/tag_spelling.h"
@@ -18,31 +17,10 @@ static void judge_spellings(struct plan *plan, const struct tag_rules *rules)
             plan, CHANGE_SPELLING, NULL,
             "strict %s values for the decisions with tag '" TEXT_FORMAT "'; %s",
             trend > 0 ? "now converts" : "no longer converts", TEXT_ARGS(tag),
-            trend > 0 ? "hosts that could miss their events, such as 0.3.0, "
-                        "will refuse them"
+            trend > 0 ? "hosts that could miss their events will refuse them"
                       : "those that could miss an event are refused until "
                         "`moontide tags prune`");
     }
-}
-
-/* MOONTIDE_STATE exists since 0.4.0, and later hosts number their scripts in
- * it. No decision has run without a rule. */
-static void judge_parameters(struct plan *plan, const struct tag_rules *rules)
-{
-    size_t count;
-    const struct declaration *list = script_aggregates(plan->script, &count);
-
-    if (!plan->state.readable || plan->release.count > 0 || rules->count == 0 ||
-        plan->occasion == PLAN_RELOAD)
-        return;
-    for (const struct declaration *d = list; d < list + count; d++)
-        if (d->lost_arguments != NULL)
-            plan_add(plan, CHANGE_ARGUMENTS, d->name,
-                     "%s:%d: decision '%s' may decide differently than with "
-                     "0.4.0: %s is tested as if it were optional, so it no "
-                     "longer receives the arguments; name it args, or wrap the "
-                     "function in one without it",
-                     d->file, d->line, d->name, d->lost_arguments);
 }
 
 static enum status inspect_tags(struct plan *plan,
@@ -58,7 +36,6 @@ static enum status inspect_tags(struct plan *plan,
     if (status != STATUS_OK)
         return status;
     judge_spellings(plan, &rules);
-    judge_parameters(plan, &rules);
     return tag_changes_check(index, &rules, TAGS_DECLARE, diag);
 }
 
@@ -92,17 +69,12 @@ enum status plan_values(struct plan *plan, struct diag *diag)
     struct tag_index index = tagging_index(app, plan->script);
     size_t count;
     const struct declaration *list = script_aggregates(plan->script, &count);
-    /* Without a manifest, every start would look like the switch. */
-    const bool has_manifest = plan->state.readable ||
-                              app->settings->schema_create;
     enum status status = STATUS_OK;
 
     index.brief = plan->for_status;
-    if (tagging_is_used(plan->script) &&
-        optional_tables_can_read(app, TABLE_TAG_RULES) &&
-        optional_tables_can_read(app, TABLE_EVENT_TAGS))
+    if (tagging_is_used(plan->script))
         status = inspect_tags(plan, &index, diag);
-    for (size_t i = 0; status == STATUS_OK && has_manifest && i < count; i++)
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = inspect_arguments(plan, &index, &list[i], diag);
     return plan_take(plan, CHANGE_MISSED_EVENTS, NULL, status, diag);
 }

@@ -261,7 +261,7 @@ static enum status check_associations(const struct saga_names *s,
 {
     struct application *app = s->plan->app;
 
-    if (!s->plan->has_associations || s->plan->for_status)
+    if (s->stored->nassociations == 0 || s->plan->for_status)
         return STATUS_OK;
     return plan_take(s->plan, CHANGE_ASSOCIATION, s->name,
                      saga_association_store_check(app->db, s->stored, diag),

@@ -133,7 +133,7 @@ enum status stored_moves_find(struct application *app,
     m->declared = script_declarations(script, &m->ndeclared);
     m->running = script_declarations(app->script, &m->nrunning);
     m->now = clock_now(&app->clock);
-    m->keep_missed = state->writable ? app->settings->deploy_keep_missed_us : 0;
+    m->keep_missed = app->settings->deploy_keep_missed_us;
     if (status == STATUS_OK && m->nparties > 0)
         status = left_type_list(state, m->arena, &m->left, &m->nleft, diag);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)

@@ -4,7 +4,6 @@
 #include "app/tagging.h"
 #include "app/tries.h"
 #include "model/tags/tag_values.h"
-#include "store/schema/schema.h"
 
 #define SLICE_US (CLOCK_SECOND / 5) /* between two checks of the stop flag */
 
@@ -42,26 +41,15 @@ static void list_members(struct result *r, const void *value)
 static const struct result_type list_type = RESULT(
     "TagRules", struct op_tag_list, list_members);
 
-static enum status has_rules(struct application *app, bool *has,
-                             struct diag *diag)
-{
-    return schema_has_table(app->db, &app->settings->names, TABLE_TAG_RULES,
-                            has, diag);
-}
-
 static enum status answer(struct op_call *call, size_t changed,
                           struct diag *diag)
 {
     struct application *app = call->context.app;
     const struct tag_index index = tagging_index(app, app->script);
     struct op_tag_list *list = op_data(call, sizeof(*list));
-    bool has;
-    enum status status = has_rules(app, &has, diag);
 
-    if (status == STATUS_OK && has)
-        status = tag_rules_read(&index, &call->arena, &list->rules, diag);
     list->changed = changed;
-    return status;
+    return tag_rules_read(&index, &call->arena, &list->rules, diag);
 }
 
 static enum status run_list(struct op_call *call, struct diag *diag)
@@ -99,12 +87,10 @@ static enum status run_prune(struct op_call *call, struct diag *diag)
     struct application *app = call->context.app;
     char swept[TAG_DIGEST_LEN + 1] = "";
     size_t changed = 0;
-    bool has = false;
-    enum status status = has_rules(app, &has, diag);
+    enum status status = tagging_change(app, app->script, TAGS_PRUNE, &changed,
+                                        diag);
 
-    if (status == STATUS_OK && has)
-        status = tagging_change(app, app->script, TAGS_PRUNE, &changed, diag);
-    for (bool more = has; status == STATUS_OK && more; more = *swept != '\0')
+    for (bool more = true; status == STATUS_OK && more; more = *swept != '\0')
         status = event_tags_sweep(app->db, swept, diag);
     return status == STATUS_OK ? answer(call, changed, diag) : status;
 }

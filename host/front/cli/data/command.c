@@ -199,8 +199,7 @@ static enum status dispatch(struct cli *cli,
 
     if (status != STATUS_OK)
         return status;
-    status = declared_consumer_prepare_commands(&app, app.script, diag);
-    if (status == STATUS_OK && command->by_tags)
+    if (command->by_tags)
         status = tagging_catch_up(&app, diag);
     if (status == STATUS_OK)
         status = closing_prepare(&app, app.script, diag);

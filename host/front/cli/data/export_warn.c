@@ -1,6 +1,5 @@
 #include "front/cli/data/export_warn.h"
 
-#include "app/optional_tables.h"
 #include "engine/rows/registry.h"
 #include "store/topic/read_model_topic.h"
 
@@ -53,10 +52,7 @@ void export_warn_of_rest(struct application *app, FILE *err)
     struct buffer list = BUFFER_EMPTY;
 
     for (enum table_id id = 0; id < TABLE_COUNT; id++) {
-        const int64_t count = REST[id].what != NULL &&
-                                      optional_tables_can_read(app, id)
-                                  ? count_rest(app, id)
-                                  : 0;
+        const int64_t count = REST[id].what != NULL ? count_rest(app, id) : 0;
 
         if (count > 0)
             buffer_printf(&list, "%s%s (%lld)", list.len > 0 ? ", " : "",

@@ -3,7 +3,6 @@
 #include "front/cli/operator.h"
 #include "front/cli/output.h"
 #include "front/cli/stop.h"
-#include "store/schema/schema.h"
 
 #define EXPORT_BYTES ((size_t)256 << 20)
 
@@ -252,13 +251,9 @@ static enum status read_requests(struct cli *cli, struct application *app,
     struct erasure_request *requests = NULL;
     struct buffer subject = BUFFER_EMPTY;
     size_t count = 0;
-    bool exists = false;
-    enum status status = schema_has_table(app->db, &app->settings->names,
-                                          TABLE_ERASURES, &exists, diag);
+    enum status status = erasure_request_list(app, &orders->arena, &requests,
+                                              &count, diag);
 
-    if (status == STATUS_OK && exists)
-        status = erasure_request_list(app, &orders->arena, &requests, &count,
-                                      diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         buffer_clear(&subject);
         buffer_printf(&subject, "%s=%s", requests[i].tag.data,
