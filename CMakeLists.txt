@@ -133,7 +133,7 @@ file(GLOB CONNECTOR_SOURCES CONFIGURE_DEPENDS host/driver/net/module/*.c
 set_property(SOURCE ${CONNECTOR_SOURCES}
   host/front/http/openapi.c host/front/cli/help.c host/base/module.c
   host/driver/net/transport_http.c host/app/status/status_metrics.c
-  host/driver/net/http_client.c host/base/telemetry/tracer.c host/app/running_hosts.c
+  host/driver/net/http_client.c host/base/telemetry/tracer.c
   APPEND PROPERTY COMPILE_DEFINITIONS MOONTIDE_VERSION="${PROJECT_VERSION}")
 
 file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS

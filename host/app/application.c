@@ -1,6 +1,5 @@
 #include "app/application.h"
 
-#include "app/rollout.h"
 #include "app/tagging.h"
 #include "driver/db/url.h"
 #include "driver/net/http_client.h"
@@ -192,8 +191,7 @@ static enum status read_installation(struct application *app, struct diag *diag)
         status = installation_read(&app->installation, &state, diag);
     db_rollback(app->db);
     app->reads_state = status == STATUS_OK && state.readable;
-    app->rollout.may_check = app->reads_state;
-    rollout_apply(app);
+    app->installation_read_at = clock_now(&app->clock);
     return status;
 }
 

@@ -42,12 +42,8 @@ struct application {
     struct notes *notes;        /* base/telemetry/notes.h */
     struct chain_watch *chains; /* set while a host runs */
     struct uuid_source ids;
-    struct {
-        int64_t reviewed_at;
-        bool has_older;
-        bool may_check;               /* see rollout_check_queue */
-    } rollout;                        /* see app/rollout.h */
     struct installation installation; /* valid if `db` is set */
+    int64_t installation_read_at;     /* see installation_name_refresh */
     unsigned reconnects;
     struct effects_second second; /* see app/call_connection.h */
     struct db *db;             /* NULL unless `needs` includes the database */

@@ -1,7 +1,5 @@
 #include "app/installation_name.h"
 
-#include "app/optional_tables.h"
-#include "app/rollout.h"
 #include "app/running_hosts.h"
 #include "engine/rows/registry.h"
 #include "model/delivery_id.h"
@@ -78,6 +76,7 @@ static bool lacks_causes(const struct application *app)
     return delivery_id_since(&app->installation) == INT64_MAX;
 }
 
+/* An event that was attempted already must keep its delivery id. */
 static enum status begin_causes(struct application *app,
                                 const struct state_table *state,
                                 struct diag *diag)
@@ -89,23 +88,18 @@ static enum status begin_causes(struct application *app,
     return status == STATUS_OK
                ? installation_begin_name(
                      &app->installation, state, "", DELIVERY_ID_SCOPE,
-                     has_run ? clock_now(&app->clock) + ROLLOUT_US : 0, diag)
+                     has_run ? clock_now(&app->clock) : 0, diag)
                : status;
 }
 
 enum status installation_name_apply(struct application *app, struct diag *diag)
 {
     struct state_table state;
-    enum status status = STATUS_OK;
+    enum status status;
 
     if (is_stored(app) && !lacks_causes(app))
         return STATUS_OK;
-    if (!is_stored(app))
-        status = optional_tables_require(app, TABLE_BIT(TABLE_STATE), diag);
-    if (status == STATUS_OK)
-        status = state_table_open(&state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK && is_stored(app) && !state.writable)
-        return STATUS_OK;
+    status = state_table_open(&state, app->db, &app->settings->names, diag);
     /* Hosts that start together must agree on where the name begins. */
     if (status == STATUS_OK)
         status = db_begin_schema(app->db, diag);
@@ -119,4 +113,21 @@ enum status installation_name_apply(struct application *app, struct diag *diag)
     return status == STATUS_OK
                ? installation_read(&app->installation, &state, diag)
                : status;
+}
+
+enum status installation_name_refresh(struct application *app,
+                                      struct diag *diag)
+{
+    const int64_t now = clock_now(&app->clock);
+    struct state_table state;
+    enum status status;
+
+    if (now - app->installation_read_at < running_hosts_timeout(app))
+        return STATUS_OK;
+    status = state_table_open(&state, app->db, &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = installation_read(&app->installation, &state, diag);
+    if (status == STATUS_OK)
+        app->installation_read_at = now;
+    return status;
 }

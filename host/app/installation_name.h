@@ -13,4 +13,10 @@
 enum status installation_name_apply(struct application *app,
                                     struct diag *diag) MUST_CHECK;
 
+/** Reads the stored names again, at intervals: another host may have stored one
+ * while this one was paused. Call it outside a transaction, before work that
+ * derives idempotency keys. */
+enum status installation_name_refresh(struct application *app,
+                                      struct diag *diag) MUST_CHECK;
+
 #endif

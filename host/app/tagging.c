@@ -2,10 +2,8 @@
 
 #include "app/archived_reads.h"
 #include "app/optional_tables.h"
-#include "app/running_hosts.h"
 #include "app/tag_changes.h"
 #include "app/tries.h"
-#include "sql_statements.h"
 
 #define CATCH_UP_US CLOCK_SECOND
 
@@ -47,41 +45,6 @@ struct tag_index tagging_index(struct application *app, struct script *script)
     return index;
 }
 
-/* The trigger of 0.3.0 would leave every such event to the scripts, and a host
- * of 0.3.0 would disagree with the others about equal values. */
-enum status tagging_obstacle(struct application *app,
-                             enum tagging_obstacle *obstacle, struct diag *diag)
-{
-    int64_t current = 1;
-    bool found, older = false;
-    enum status status = STATUS_OK;
-
-    if (event_tags_by_trigger(app->db))
-        status = db_query_int64(app->db, SQL(SCHEMA_TAGS_STATE), &current,
-                                &found, diag);
-    if (status == STATUS_OK)
-        status = running_hosts_has_older(app, &older, diag);
-    *obstacle = current == 0 ? TAGGING_OLD_ROUTINES
-                : older      ? TAGGING_OLDER_HOST
-                             : TAGGING_FREE;
-    return status;
-}
-
-enum status tagging_try_change(struct application *app,
-                               const struct script *script, enum tag_change how,
-                               size_t *changed, struct diag *diag)
-{
-    struct tag_index index = tagging_rules(app, script);
-    enum tagging_obstacle obstacle = TAGGING_FREE;
-    enum status status = tagging_has_form(script, TAG_VALUE)
-                             ? tagging_obstacle(app, &obstacle, diag)
-                             : STATUS_OK;
-
-    index.withholds_values = obstacle != TAGGING_FREE;
-    return status == STATUS_OK ? tag_rules_change(&index, how, changed, diag)
-                               : status;
-}
-
 struct changing {
     struct application *app;
     const struct script *script;
@@ -92,8 +55,9 @@ struct changing {
 static enum status change_once(void *arg, struct diag *diag)
 {
     struct changing *c = arg;
+    struct tag_index index = tagging_rules(c->app, c->script);
 
-    return tagging_try_change(c->app, c->script, c->how, &c->changed, diag);
+    return tag_rules_change(&index, c->how, &c->changed, diag);
 }
 
 static enum status check_once(void *arg, struct diag *diag)

@@ -17,23 +17,6 @@ bool tagging_is_used(const struct script *script);
 /** Whether the scripts have a rule of this form. NULL has none. */
 bool tagging_has_form(const struct script *script, enum tag_form form);
 
-/** The reason why no further tag may be compared by value yet. */
-enum tagging_obstacle {
-    TAGGING_FREE,
-    TAGGING_OLD_ROUTINES,
-    TAGGING_OLDER_HOST
-};
-
-enum status tagging_obstacle(struct application *app,
-                             enum tagging_obstacle *obstacle,
-                             struct diag *diag) MUST_CHECK;
-
-/** Runs tag_rules_change once. A tag gets its first rule for values only if
- * there is no obstacle, or if it has a spelling. */
-enum status tagging_try_change(struct application *app,
-                               const struct script *script, enum tag_change how,
-                               size_t *changed, struct diag *diag) MUST_CHECK;
-
 /** Valid while the application's database and the scripts are open. */
 struct tag_index tagging_index(struct application *app, struct script *script);
 

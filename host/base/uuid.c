@@ -6,8 +6,8 @@
 
 #define COUNTER_BITS 18
 #define COUNTER_MAX  ((UINT32_C(1) << COUNTER_BITS) - 1)
-/* Releases before 0.6.0 start in the lower half, so model/cause.c can tell
- * their ids apart. */
+/* Marks the ids whose delivery ids derive from a cause (model/cause.c). Stored
+ * ids may lack the mark. */
 #define COUNTER_HIGH (UINT32_C(3) << (COUNTER_BITS - 2))
 #define POOL_WORDS   (sizeof((struct uuid_source *)NULL)->pool / sizeof(uint64_t))
 
@@ -21,9 +21,9 @@ static uint64_t next_random(struct uuid_source *source)
 }
 
 /*
- * RFC 9562, 6.2 method 1: the counter starts at a random value in its lower
- * half at each new millisecond and rises by one within it. When it is full the
- * time part runs ahead of the clock.
+ * RFC 9562, 6.2 method 1: the counter starts at a random value in its last
+ * quarter at each new millisecond and rises by one within it. When it is full
+ * the time part runs ahead of the clock.
  */
 struct uuid uuid_v7(struct uuid_source *source, int64_t now_us)
 {
@@ -36,8 +36,7 @@ struct uuid uuid_v7(struct uuid_source *source, int64_t now_us)
     if (now_ms > source->last_ms || source->counter == COUNTER_MAX) {
         source->last_ms = now_ms > source->last_ms ? now_ms
                                                    : source->last_ms + 1;
-        source->counter = (source->unmarked ? 0 : COUNTER_HIGH) |
-                          (next_random(source) & 0xfff);
+        source->counter = COUNTER_HIGH | (next_random(source) & 0xfff);
     } else {
         source->counter++;
     }

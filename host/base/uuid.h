@@ -25,7 +25,6 @@ struct uuid_source {
     uint32_t counter;  /* 18 bits of rand_a and the top of rand_b */
     uint64_t pool[32]; /* random words from getrandom, used up one by one */
     unsigned left;
-    bool unmarked; /* count as releases before 0.6.0 do; see uuid.c */
 };
 
 /** Time-ordered id for `now_us` (microseconds since 1970, UTC). */

@@ -5,23 +5,12 @@
 
 #include <stdlib.h>
 
-static int64_t time_of(const struct installation *in, const char *scope,
-                       int64_t otherwise)
-{
-    for (size_t i = 0; in != NULL && i < in->count; i++)
-        if (strcmp(in->rows[i].name, scope) == 0)
-            return strtoll(in->rows[i].value, NULL, 10);
-    return otherwise;
-}
-
 int64_t delivery_id_since(const struct installation *in)
 {
-    return time_of(in, DELIVERY_ID_SCOPE, INT64_MAX);
-}
-
-int64_t delivery_id_deferral(const struct installation *in)
-{
-    return time_of(in, DELIVERY_ID_DEFERRAL, INT64_MIN);
+    for (size_t i = 0; in != NULL && i < in->count; i++)
+        if (strcmp(in->rows[i].name, DELIVERY_ID_SCOPE) == 0)
+            return strtoll(in->rows[i].value, NULL, 10);
+    return INT64_MAX;
 }
 
 /* One random id in 256 passes the check of a tail, so the metadata must agree.

@@ -15,13 +15,6 @@
 /** That time, or INT64_MAX if none is stored. `installation` may be NULL. */
 int64_t delivery_id_since(const struct installation *installation);
 
-/** Another such scope. Until its time, writers leave the ids of new events
- * unmarked, and those events keep the delivery ids of 0.5.0. */
-#define DELIVERY_ID_DEFERRAL "moontide:unmarked"
-
-/** That time, or INT64_MIN if none is stored. */
-int64_t delivery_id_deferral(const struct installation *installation);
-
 struct uuid delivery_id_of(const struct delivery_of *given,
                            struct buffer *scratch);
 

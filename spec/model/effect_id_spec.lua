@@ -144,30 +144,4 @@ describe("the ids that receivers see", function()
       WHERE consumer_id IN (SELECT id FROM CONSUMERS WHERE consumer_name = 'mail')]]
     assert.equal(13, select(2, sent(app)))
   end)
-
-  it("are the jobs' own ids while a host of an earlier release runs", function()
-    local function own()
-      local count = 0
-      for _, job in ipairs(app:json("jobs", "--status", "done").jobs) do
-        count = count + (job.id == job.delivery_id and 1 or 0)
-      end
-      return count
-    end
-    sent(app)
-    assert.equal(0, own())
-    app.db:execute [[INSERT INTO SCRIPT_VERSIONS (id, host_id, host_name, version, changes, outcome, loaded_at, seen_at)
-      VALUES ('0195f3a0-7c1e-7000-8000-000000000001', '0195f3a0-7c1e-7000-8000-000000000002', 'old', 'v', '[]', 'LIVE',
-        '2020-01-01T00:00:00.000000Z', '9000-01-01T00:00:00.000000Z')]]
-    app:append { { type = "Placed", aggregate_id = "B" } }
-    sent(app)
-    assert.equal(2, own())
-    -- A host of 0.4.0 may come back after it has stopped.
-    app.db:execute "INSERT INTO MOONTIDE_STATE SELECT 'host-release', host_id, '', '0.4.0' FROM SCRIPT_VERSIONS \z
-      WHERE host_name = 'old'"
-    sent(app)
-    app.db:execute "DELETE FROM SCRIPT_VERSIONS WHERE host_name = 'old'"
-    app:append { { type = "Placed", aggregate_id = "C" } }
-    sent(app)
-    assert.equal(4, own())
-  end)
 end)

@@ -1,6 +1,5 @@
 -- Tags that are compared by value, and the switch from exact text.
 local application = require "spec.support.application"
-local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
 local tagged = require "spec.support.tagged"
@@ -21,13 +20,6 @@ dialect.each(function(database)
 
     before_each(function() app = application.new { database = database } end)
     after_each(function() app:close() end)
-
-    local function serve_as_older()
-      local api = http.serve(app)
-      await.value(api.host, app.db, "SELECT count(*) FROM MOONTIDE_STATE WHERE kind = 'host-release'", "1")
-      app.db:execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'host-release'"
-      return api
-    end
 
     local function note()
       for _, text in ipairs(application.lines(app:moontide("status", "--json").out)[1].notes) do
@@ -70,18 +62,11 @@ dialect.each(function(database)
       assert.equal(2, app:count "MOONTIDE_EVENT_TAGS")
     end)
 
-    it("is compared as text while an older host runs, and status says so #wide", function()
+    it("is compared by value once the stored events are indexed, and status says so #wide", function()
       app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
       app:ok(register(PARIS))
-      local api = serve_as_older()
-      app:write("next/spec.lua", declared "t.timestamp()")
-      app:configure 'scripts = "next"'
-      assert.matches("rejected: taken", app:fails(3, register(PARIS)))
-      app:ok(register(UTC))
-      assert.matches("as a timestamp until no host before 0.4.0 runs", note())
-      assert.equal(2, app:json("forget", "email=" .. MILLIS, "--dry-run").events)
-      api:stop()
-      assert.matches("until the existing events are indexed", note())
+      app:write("handlers/spec.lua", declared "t.timestamp()")
+      assert.matches("as a timestamp until the existing events are indexed", note())
       assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
       assert.is_nil(note())
     end)
@@ -89,70 +74,12 @@ dialect.each(function(database)
     it("is compared by value at once under strict, and a host that compares text refuses #wide", function()
       app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
       app:ok(register(PARIS))
-      local api = serve_as_older()
+      local api = http.serve(app)
       app:write("next/spec.lua", declared "t.timestamp()")
       app:configure 'scripts = "next", strict = true'
       assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
       assert.equal(409, api:post("/v1/decisions/register", args(UTC)).code)
       api:stop()
-    end)
-
-    it("is switched by a running host when the last older host stops #wide", function()
-      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
-      app:ok(register(PARIS))
-      local older = serve_as_older()
-      app:write("next/spec.lua", declared "t.timestamp()")
-      app:configure 'scripts = "next"'
-      local api = http.serve(app)
-      assert.equal(200, api:post("/v1/decisions/register", args(UTC)).code)
-      older:stop()
-      await.state(api.host, "the switch", function() return note() == nil end)
-      assert.matches("taken", api:post("/v1/decisions/register", args(MILLIS)).body)
-      api:stop()
-      assert.equal(0, app:count "MOONTIDE_STATE WHERE kind = 'host-release'")
-    end)
-  end)
-end)
-
-dialect.only("postgres", function(database)
-  describe("the trigger of 0.3.0", function()
-    local app
-
-    before_each(function() app = application.new { database = database } end)
-    after_each(function() app:close() end)
-
-    local function go_back()
-      local file = assert(io.open "spec/compat/v3/postgres.sql")
-      local former = file:read "*a":match "FUNCTION [%w_.]*(moontide_event_tags_add%(.-%$_%$;)"
-      file:close()
-      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
-      app:ok(register(PARIS))
-      app.db:execute("CREATE OR REPLACE FUNCTION " .. former)
-    end
-
-    it("delays the switch until an upgrade, and leaves nested members and types to the scripts", function()
-      go_back()
-      app:configure "schema = { create = false }"
-      app:write("handlers/spec.lua", declared "t.timestamp()")
-      app:write("handlers/more.lua", tagged.HEAD .. tagged.NESTED)
-      app:ok(register(UTC))
-      assert.matches("until the SQL routines are upgraded", app:moontide("status").out)
-      app:append { { type = "Met", payload = '{"n":1,"guests":[{"mail":"a"}]}' },
-        { type = "Closed", payload = '{"n":2}' } }
-      assert.equal(2, app:count "moontide_event_tags WHERE tag LIKE '?%'")
-      assert.matches("rejected: 1 2",
-        app:fails(3, "decide", "met", '{"query":[{"tags":{"guest":"a"}},{"types":["Closed"]}]}'))
-      app:ok("schema", "upgrade")
-      assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
-    end)
-
-    it("leaves the values to the scripts under strict", function()
-      go_back()
-      app:configure "schema = { create = false }, strict = true"
-      app:write("handlers/spec.lua", declared "t.timestamp()")
-      assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
-      app:ok(register "2031-01-01T01:00:00+01:00")
-      assert.matches("rejected: taken", app:fails(3, register "2031-01-01T00:00:00Z"))
     end)
   end)
 end)

@@ -2,8 +2,8 @@
 
 #include "app/command/emit.h"
 #include "app/command/repeat.h"
+#include "app/installation_name.h"
 #include "app/note_store.h"
-#include "app/rollout.h"
 #include "app/tries.h"
 #include "app/typed_events.h"
 #include "base/backoff.h"
@@ -34,7 +34,6 @@ struct group {
     struct dispatch_buffer buffer;
     struct map streams; /* of the round; see enum stream */
     struct failure failure;
-    struct rollout_check rollout;
     bool confirms; /* a repeat of this round needs repeat_confirm */
     /* unless OK, the error with which the remaining commands fail */
     struct diag outage;
@@ -92,7 +91,7 @@ static enum status decide_alone(void *arg, struct diag *diag)
     enum status status;
 
     aggregates_reset(member->group->aggregates);
-    status = rollout_step(member->group->app, true, diag);
+    status = installation_name_refresh(member->group->app, diag);
     if (status == STATUS_OK)
         status = aggregates_begin(member->group->aggregates,
                                   member->group->app->db, member->command,
@@ -267,8 +266,6 @@ static enum status begin_round(struct group *group, size_t count,
     dispatch_buffer_clear(&group->buffer);
     group->confirms = true;
     if (status == STATUS_OK)
-        status = rollout_check_queue(group->app, &group->rollout, diag);
-    if (status == STATUS_OK)
         status = db_clock_queue(db, diag);
     if (status == STATUS_OK)
         status = aggregates_begin(group->aggregates, db, group->commands[0],
@@ -331,8 +328,7 @@ static void run_round(struct group *group)
     for (size_t i = 0; i < count; i++)
         group->outcomes[i] = &group->round[i]->outcome;
     if (together && count > 0)
-        together = rollout_check_end(&group->rollout) &&
-                   commit(group, count, false, &diag) == STATUS_OK;
+        together = commit(group, count, false, &diag) == STATUS_OK;
     committed = together;
     db_rollback(group->app->db);
     if (repeats)

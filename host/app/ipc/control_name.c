@@ -3,16 +3,11 @@
 #include "base/digest.h"
 #include "base/path.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #define PREFIX "moontide:"
-
-/* Marks a name of version 0.2.0, whose address has another format. */
-#define OLD_FLAG '!'
 
 /* The rest of sun_path holds a NUL, the prefix and ":NUMBER". */
 #define NAME_MAX_LEN 90
@@ -38,32 +33,6 @@ void control_name_own(const char *app_dir, struct buffer *names)
     buffer_free(&path);
 }
 
-void control_name_old(const char *real_dir, uid_t user, struct buffer *names)
-{
-    char hash[DIGEST_LEN + 1];
-    struct digest digest;
-
-    digest_begin(&digest);
-    digest_integer(&digest, (int64_t)user);
-    digest_text(&digest, text_of(real_dir));
-    digest_end(&digest, hash);
-    buffer_printf(names, "%c%s%c", OLD_FLAG, hash, '\0');
-}
-
-/* A socket name of version 0.2.0 depends on the host's user, who is usually the
- * caller or the folder's owner. */
-static void find_old(const char *app_dir, struct buffer *names)
-{
-    char real[PATH_MAX];
-    struct stat about;
-
-    if (realpath(app_dir, real) == NULL || stat(real, &about) != 0)
-        return;
-    control_name_old(real, getuid(), names);
-    if (about.st_uid != getuid())
-        control_name_old(real, about.st_uid, names);
-}
-
 static bool is_same_folder(const char *path, const char *other)
 {
     struct stat a, b;
@@ -79,7 +48,6 @@ void control_name_find(const char *app_dir, struct buffer *names)
     size_t size = 0;
 
     control_name_own(app_dir, names);
-    find_old(app_dir, names);
     if (sockets == NULL)
         return;
     while (getline(&line, &size, sockets) > 0) {
@@ -106,8 +74,7 @@ socklen_t control_name_address(const char *name, int number,
 
     *address = (struct sockaddr_un){.sun_family = AF_UNIX};
     len = snprintf(address->sun_path + 1, sizeof(address->sun_path) - 1,
-                   name[0] == OLD_FLAG ? "moontide/%s/%d" : PREFIX "%s:%d",
-                   name + (name[0] == OLD_FLAG), number);
+                   PREFIX "%s:%d", name, number);
     return (socklen_t)(offsetof(struct sockaddr_un, sun_path) + 1 +
                        (size_t)len);
 }

@@ -18,13 +18,8 @@
 void control_name_own(const char *app_dir, struct buffer *names);
 
 /** Appends the names from control_name_own, and the names of the running hosts
- * whose path now leads to `app_dir`, and the names that version 0.2.0 uses. A
- * name may occur twice. */
+ * whose path now leads to `app_dir`. A name may occur twice. */
 void control_name_find(const char *app_dir, struct buffer *names);
-
-/** Appends the name of a host of version 0.2.0 that runs as `user`, with its
- * NUL. `real_dir` has no symbolic links. */
-void control_name_old(const char *real_dir, uid_t user, struct buffer *names);
 
 /** The address of host `number` with this name. Returns its size. */
 socklen_t control_name_address(const char *name, int number,

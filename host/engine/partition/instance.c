@@ -9,22 +9,11 @@
 /* The width of the host name column, which exceeds any machine name. */
 #define HOST_NAME_MAX_LEN 255
 
-/* Offset of the version digit in an instance id, which is a UUID. Releases
- * before 0.3.0 use version 7. */
-#define VERSION_AT       14
-#define ALIGNING_VERSION '8'
-
 void instance_new_id(struct uuid_source *ids, char id[UUID_TEXT_LEN + 1])
 {
     struct uuid uuid = uuid_v7(ids, clock_now(NULL));
 
     uuid_format(&uuid, id);
-    id[VERSION_AT] = ALIGNING_VERSION;
-}
-
-bool instance_aligns(struct text id)
-{
-    return id.len == UUID_TEXT_LEN && id.data[VERSION_AT] == ALIGNING_VERSION;
 }
 
 enum status instance_write(struct db *db, const char *id, int64_t lives_us,

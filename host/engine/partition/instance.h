@@ -30,8 +30,4 @@ enum status instance_refresh(struct db *db, const char *const *ids,
 enum status instance_end(struct db *db, const char *const *ids, size_t count,
                          struct diag *diag) MUST_CHECK;
 
-/** Whether the instance gives all projections the same partitions
- * (engine/partition/rendezvous.h). */
-bool instance_aligns(struct text id);
-
 #endif

@@ -3,7 +3,6 @@
 #include "base/buffer.h"
 #include "base/hash.h"
 #include "base/memory.h"
-#include "engine/partition/instance.h"
 
 #include <stdlib.h>
 
@@ -31,15 +30,10 @@ static uint64_t score(const struct scores *scores, int member, int partition)
                   spread((uint64_t)(uint32_t)(partition + 1)));
 }
 
-/* Whether the consumer's name is left out of the scores. All members must
- * agree, so one member of an older version turns this off. It is also off with
- * few partitions, because some members would then get no work of any
- * consumer. */
+/* Whether the consumer's name is left out of the scores. Not with few
+ * partitions, because some members would then get no work of any consumer. */
 static bool aligns(const struct rendezvous *r)
 {
-    for (int m = 0; m < r->nmembers; m++)
-        if (!instance_aligns(r->members[m]))
-            return false;
     return !r->together && strcmp(r->type, "projection") == 0 &&
            r->partitions >= 4 * r->nmembers;
 }

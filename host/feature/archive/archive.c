@@ -1,7 +1,6 @@
 #include "feature/archive/archive.h"
 
 #include "app/deploy/apply/closing_prepare.h"
-#include "app/deploy/plan/closing.h"
 #include "app/deploy/plan/needed_rights.h"
 #include "app/optional_tables.h"
 #include "app/tagging.h"
@@ -71,9 +70,7 @@ static enum status prepare(struct archive_work *work, struct diag *diag)
 
     if (status == STATUS_OK)
         status = optional_tables_require(app, ARCHIVE_TABLES, diag);
-    if (status == STATUS_OK)
-        status = check_rights(app, diag);
-    return status == STATUS_OK ? closing_check_writers(app, diag) : status;
+    return status == STATUS_OK ? check_rights(app, diag) : status;
 }
 
 /* Takes the open and verified file of work->record to its end. */

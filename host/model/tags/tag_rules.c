@@ -344,15 +344,11 @@ static struct text paths_merged(struct text stored, struct text declared,
     return merged;
 }
 
-/* Once a tag has a rule for its values, each further type needs one too. */
 static bool may_store(const struct change *c, const struct event_type *type,
                       const struct event_tag *tag)
 {
     const struct tag_rule *text = find(&c->stored, type, tag->tag);
 
-    if (tag->form == TAG_VALUE && c->index->withholds_values &&
-        tag->spelling.len == 0 && !tag_rules_have(&c->stored, tag->name))
-        return false;
     return c->how != TAGS_REPAIR || (text != NULL && text->agrees);
 }
 

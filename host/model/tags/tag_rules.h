@@ -20,7 +20,6 @@ struct tag_index {
     bool brief;            /* the caller is a handler, which has a time limit */
     bool alone;            /* see event_tags_lock */
     bool decides;          /* the caller is a decision */
-    bool withholds_values; /* only `strict` may start comparing by value */
     int64_t pending_after; /* where tag_index_update continues; initially 0 */
 };
 

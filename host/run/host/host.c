@@ -7,8 +7,7 @@
 #include "app/call_connection.h"
 #include "app/deploy/apply/deploy_tables.h"
 #include "app/deploy/apply/deployment.h"
-#include "app/rollout.h"
-#include "app/running_hosts.h"
+#include "app/installation_name.h"
 #include "base/memory.h"
 #include "engine/batch/pending_commit.h"
 #include "engine/recovery/recovery.h"
@@ -54,8 +53,6 @@ enum status host_start_all(struct host *host,
     host->env.deploying = deployment != NULL;
     if (!host->env.deploying)
         status = deploy_tables_prepare(app, app->script, app->script, diag);
-    if (status == STATUS_OK && !host->env.deploying)
-        status = running_hosts_confirm(app, diag);
     if (status == STATUS_OK)
         status = host_shadow_arrange(host, diag);
     if (status == STATUS_OK)
@@ -114,10 +111,8 @@ enum status host_open(struct application *app,
         consumer_join(&host->consumers[i].declared.consumer);
     host_shadow_open(host, NULL);
     deployment.newest = host->options.newest;
-    status = rollout_start(app, diag);
-    if (status == STATUS_OK)
-        status = host_start_all(
-            host, host->options.deployed ? NULL : &deployment, diag);
+    status = host_start_all(host, host->options.deployed ? NULL : &deployment,
+                            diag);
     if (status == STATUS_OK)
         status = host_rollback_open(host, diag);
     if (status == STATUS_OK)
@@ -280,8 +275,8 @@ static enum status prepare_round(struct host *host, bool *worked,
     hurried = host->hurry.active;
     if (status == STATUS_OK && !hurried)
         status = host_lease_step(host, diag);
-    if (status == STATUS_OK)
-        status = rollout_step(host->app, host->worked, diag);
+    if (status == STATUS_OK && host->worked)
+        status = installation_name_refresh(host->app, diag);
     if (status == STATUS_OK && host->idle && host->resumes && !hurried)
         status = host_tasks_resume(host, diag);
     host->resumes = false;

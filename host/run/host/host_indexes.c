@@ -310,8 +310,7 @@ static void close_task(void *self, int64_t timeout_us)
     for (size_t i = 0; i < own->owed.count; i++)
         log_write(&own->host->app->log, LOG_WARN, NULL,
                   "table %s may still lack its indexes; the next host or "
-                  "`moontide schema upgrade` creates them, but version 0.6.0 "
-                  "does not",
+                  "`moontide schema upgrade` creates them",
                   own->owed.tables[i].name);
     if (own->host->app->db != NULL)
         db_script_watch(own->host->app->db, NULL);

@@ -3,7 +3,6 @@
  * commits, so nothing in memory is trusted.
  */
 #include "app/deploy/apply/deploy_tables.h"
-#include "app/running_hosts.h"
 #include "driver/db/traits.h"
 #include "engine/step/checkpoint_cache.h"
 #include "run/host/host_parts.h"
@@ -81,8 +80,6 @@ static enum status restore_registrations(struct host *host, struct diag *diag)
         return status;
     host_tasks_notify(host, HOST_ROWS_LOST);
     status = deploy_tables_prepare(app, app->script, app->script, diag);
-    if (status == STATUS_OK)
-        status = running_hosts_confirm(app, diag);
     if (status == STATUS_OK || backoff_helps(status) || lost)
         return status;
     /* The server may only have restarted, so the running work continues. */

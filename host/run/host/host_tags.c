@@ -12,6 +12,7 @@
 static enum status repair(struct host *host, struct diag *diag)
 {
     struct application *app = host->app;
+    struct tag_index index = tagging_rules(app, app->script);
     size_t changed;
     enum status status;
 
@@ -19,7 +20,7 @@ static enum status repair(struct host *host, struct diag *diag)
         !tagging_has_form(app->script, TAG_VALUE) &&
         !tagging_has_form(app->script, TAG_NESTED))
         return STATUS_OK;
-    status = tagging_try_change(app, app->script, TAGS_REPAIR, &changed, diag);
+    status = tag_rules_change(&index, TAGS_REPAIR, &changed, diag);
     if (status != STATUS_CONFLICT && status != STATUS_PERMANENT)
         return status;
     log_write(&host->app->log, LOG_WARN, NULL,

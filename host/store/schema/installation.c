@@ -8,7 +8,7 @@
 
 /* A row's name is its scope, its key orders the names, and its value is
  * "POINT NAME". */
-#define KIND INSTALLATION_KIND
+#define KIND "installation"
 
 static enum status take_time(void *time_us, struct db_rows *row,
                              struct diag *diag)
@@ -89,6 +89,20 @@ struct uuid installation_space(const struct installation *installation,
                         : installation->id;
 }
 
+/* Stored keys have gaps, and may exceed the number of rows. */
+static long long next_key(const struct installation *in)
+{
+    long long next = 0;
+
+    for (size_t i = 0; i < in->count; i++) {
+        const long long key = strtoll(in->rows[i].key, NULL, 10);
+
+        if (key >= next)
+            next = key + 1;
+    }
+    return next;
+}
+
 enum status installation_begin_name(const struct installation *installation,
                                     const struct state_table *state,
                                     const char *name, const char *scope,
@@ -98,19 +112,9 @@ enum status installation_begin_name(const struct installation *installation,
     char key[24];
     enum status status;
 
-    snprintf(key, sizeof(key), "%08zu", installation->count);
+    snprintf(key, sizeof(key), "%08lld", next_key(installation));
     buffer_printf(&value, "%" PRId64 " %s", after, name);
     status = state_table_put(state, KIND, scope, key, value.data, diag);
     buffer_free(&value);
     return status;
-}
-
-enum status installation_set_time(const struct state_table *state,
-                                  const char *scope, int64_t time_us,
-                                  struct diag *diag)
-{
-    char value[24];
-
-    snprintf(value, sizeof(value), "%" PRId64, time_us);
-    return state_table_put(state, KIND, scope, "", value, diag);
 }

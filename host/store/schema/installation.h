@@ -12,8 +12,6 @@
 #include "driver/db/db.h"
 #include "store/schema/state_table.h"
 
-#define INSTALLATION_KIND "installation" /* in MOONTIDE_STATE */
-
 /** The scope whose points are times. Every other scope is a topic. */
 #define INSTALLATION_TIME ""
 
@@ -50,10 +48,5 @@ enum status installation_begin_name(const struct installation *installation,
                                     const char *name, const char *scope,
                                     int64_t after,
                                     struct diag *diag) MUST_CHECK;
-
-/** Replaces the only point of a scope that belongs to no name. */
-enum status installation_set_time(const struct state_table *state,
-                                  const char *scope, int64_t time_us,
-                                  struct diag *diag) MUST_CHECK;
 
 #endif

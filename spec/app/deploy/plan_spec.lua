@@ -216,7 +216,6 @@ local CASES = {
     not_in_status = true, name = "without a manifest" },
   { "source", PLAIN, sourced "nothing", sql = SHOP, says = "source 'shop': " },
   { "source-warning", PLAIN, sourced "body", sql = SHOP, says = "is ignored; if it", status = "is ignored; if it" },
-  { "schema-version", PLAIN, CLOSES .. PLAIN },
   { "archived", CLOSES .. PLAIN, CLOSES .. PLAIN .. ', totals("d", {})', archive,
     says = "MISSING_HISTORY" },
   { "added", PLAIN, PLAIN .. ", " .. filed "a":gsub('"c"', '"d"'), name = "a tables file", unchecked = "file of 'd'" },

@@ -3,7 +3,6 @@ local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
 local kit = require "spec.support.kit"
-local process = require "spec.support.process"
 
 local THING = [[moontide.aggregate "spec.thing" { closes = true,
   commands = { touch = function() return moontide.event "thing.Happened" end, nothing = function() end,
@@ -46,16 +45,6 @@ dialect.each(function(database)
       assert.matches(CLOSED, app:refuses({ {} }, 3))
     end)
 
-    it("gives the database a version that programs before 0.4.0 refuse", function()
-      for version, declaration in ipairs { OPEN, THING } do
-        app:write("handlers/a.lua", script(declaration))
-        app:append { {} }
-        app:ok("schema", "upgrade")
-        assert.matches("has version " .. version, app:ok("schema", "upgrade"))
-        assert.equal(tostring(version), app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
-      end
-    end)
-
     it("is closed once by the command line", function()
       app:append { {}, {} }
       assert.matches("has no events", app:fails(1, "close", "spec.thing", "typo"))
@@ -67,7 +56,7 @@ dialect.each(function(database)
       assert.equal(3, app:count())
     end)
 
-    it("is only predicted by a dry run, which keeps the schema version", function()
+    it("is only predicted by a dry run, which makes no type closable", function()
       local function dry(code, id, ...) return app:expect(code, "close", "spec.thing", id, "--dry-run", ...) end
       app:write("handlers/a.lua", script(OPEN))
       app:append { {}, {} }
@@ -75,7 +64,7 @@ dialect.each(function(database)
       assert.equal('dry run: would close stream spec.thing "A-1" after sequence number 1\n', dry(0, "A-1").out)
       assert.matches("has no events", dry(1, "typo").err)
       assert.matches("expected sequence number 0", dry(3, "A-1", "--expected", "0").err)
-      assert.equal("1 2", app.db:value "SELECT version FROM MOONTIDE_SCHEMA" .. " " .. app:count())
+      assert.same({ 0, 2 }, { app:count "MOONTIDE_STATE WHERE kind = 'closable'", app:count() })
       app:ok("close", "spec.thing", "A-1")
       assert.same(
         { aggregate = "spec.thing", id = "A-1", changed = false, dry_run = true, closed = true, sequence = 2 },
@@ -110,20 +99,6 @@ dialect.each(function(database)
         assert.equal(409, response.code)
         assert.matches("stream%-closed$", response.json.type)
       end
-    end)
-
-    it("cannot be declared while an older host runs #wide", function()
-      app:write("handlers/a.lua", script(OPEN))
-      local api = http.serve(app)
-      process.wait_until(function() return app:count "MOONTIDE_STATE WHERE kind = 'host-release'" > 0 end,
-        60, "the host")
-      app.db:execute "UPDATE MOONTIDE_STATE SET name = 'other' WHERE kind = 'host-release'"
-      app:write("handlers/a.lua", script(THING))
-      local plan, append = app:expect(3, "plan"), app:refuses({ {} }, 3)
-      api:stop()
-      assert.matches("older than 0.4.0", plan.out)
-      assert.matches("older than 0.4.0", append)
-      app:append { {} }
     end)
   end)
 
@@ -183,12 +158,6 @@ dialect.servers(function(database)
       call("other", "A-1", "More", 4)
       assert.equal(3, app:count())
       assert.equal("spec.thing", app.db:value "SELECT aggregate_type FROM MOONTIDE_CLOSED_STREAMS")
-    end)
-
-    it("must be current before a type becomes closable", function()
-      app.db:client((app:ok("schema", "print"):gsub("moontide routine version %d+", "moontide routine version 3")))
-      local env = { env = { MOONTIDE_SCHEMA_CREATE = "false" } }
-      assert.matches("`closes`.*routine is outdated", app:expect(3, "run", "--until-idle", env).err)
     end)
   end)
 end)

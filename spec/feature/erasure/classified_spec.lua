@@ -73,7 +73,7 @@ local TABLES = {
 local STATE_WRITERS = "applied_types archived_replay closed_streams delivery_name dev_change dev_derived "
   .. "dev_effects dropped_source figures first_names held_return installation job_gap_store job_past job_roster "
   .. "job_routes late_watch left_type lost_history lost_types manifest missed_range moved owner release "
-  .. "renewed_ids reservation running_hosts saga_restart source_store state_table tag_trigger unsupervised_hosts"
+  .. "renewed_ids reservation saga_restart source_store state_table tag_trigger unsupervised_hosts"
 
 -- The ids of host/store/schema/names.h that differ from the table's name.
 local IDS = { aggregate_snapshots = "SNAPSHOTS", consumer_skipped_messages = "SKIPPED",

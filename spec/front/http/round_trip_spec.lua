@@ -31,28 +31,6 @@ dialect.servers(function(database)
     assert.equal(3, app:count())
   end)
 
-  for cause, sql in pairs {
-    ["an older host"] = [[INSERT INTO MOONTIDE_STATE VALUES ('host-release', '$id', '', '0.5.0');
-      INSERT INTO SCRIPT_VERSIONS (id, host_id, host_name, version, changes, outcome, loaded_at, seen_at)
-      VALUES ('$id', '$id', 'old', 'v', '[]', 'LIVE', '9000-01-01', '9000-01-01')]],
-    ["a deferral"] = "INSERT INTO MOONTIDE_STATE VALUES ('installation', 'moontide:unmarked', '', '9000000000000000')",
-  } do
-    local quick = cause == "an older host" and database.name == "postgres"
-    it("stops marking the events of commands after " .. cause .. " appears" .. (quick and "" or " #slow"), function()
-      app:write("handlers/spec.lua", [[local moontide = require "moontide"
-        return moontide.aggregate "counter" { apply = { Added = function() end },
-          commands = { add = function() return moontide.event("Added", {}) end } }]])
-      app:shorten_leases()
-      api = http.serve(app)
-      local function marks() return api:post(ADD, {}).json.events[1].id:sub(16, 16) >= "c" end
-      assert.is_true(marks())
-      app.db:execute((sql:gsub("%$id", "0195f3a0-7c1e-7000-8000-000000000002")))
-      process.pause(5000) -- the interval of the check
-      assert.is_false(marks())
-      assert.equal(3, app:count())
-    end)
-  end
-
   -- On MariaDB, the proxy cannot tell where a round trip ends. The driver's C tests count those.
   if database.name ~= "postgres" then return end
 

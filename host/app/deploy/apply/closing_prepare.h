@@ -8,9 +8,8 @@
 
 #include "app/application.h"
 
-/** Requires the tables, and stores the new types after closing_check_writers.
- * It does nothing if `script` is NULL or no aggregate declares `closes`. Call
- * it outside a transaction. */
+/** Does nothing if `script` is NULL or no aggregate declares `closes`. Call it
+ * outside a transaction. */
 enum status closing_prepare(struct application *app,
                             const struct script *script,
                             struct diag *diag) MUST_CHECK;

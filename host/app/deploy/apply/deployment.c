@@ -6,7 +6,6 @@
 #include "app/deploy/facts/lost_types.h"
 #include "app/feature.h"
 #include "app/first_names.h"
-#include "app/running_hosts.h"
 #include "model/aggregate/applied_types.h"
 #include "sql_statements.h"
 
@@ -38,9 +37,6 @@ static enum status record_features(const struct deployment *deployment,
 {
     enum status status = first_names_record(state, deployment->script, diag);
 
-    if (status == STATUS_OK)
-        status = running_hosts_review(deployment->app, state,
-                                      deployment->script, diag);
     FEATURE_EACH (f, deployment->app->settings, status == STATUS_OK)
         if (f->deploy.record != NULL)
             status = f->deploy.record(state, deployment->script, diag);
@@ -81,11 +77,6 @@ static enum status activate(const struct deployment *deployment, bool *taken,
         activations.release.number < activations.release.newest)
         status = diag_set(diag, STATUS_CONFLICT,
                           "later scripts were deployed during this start");
-    if (status == STATUS_OK)
-        status = running_hosts_note_former(
-            deployment->app, &activations.state, script,
-            activations.manifest.count > 0 && activations.release.count == 0,
-            diag);
     if (status == STATUS_OK)
         status = release_write(&activations.state, &activations.manifest,
                                script, script != deployment->app->script,
@@ -138,9 +129,6 @@ enum status deployment_activate_features(const struct deployment *deployment,
 
     if (status == STATUS_OK)
         status = db_begin(app->db, diag);
-    if (status == STATUS_OK)
-        status = running_hosts_note_former(app, &state, deployment->script,
-                                           false, diag);
     if (status == STATUS_OK)
         status = record_features(deployment, &state, diag);
     return finish(deployment, status, diag);

@@ -98,8 +98,6 @@ enum status script_record_write(struct application *app,
     status = db_begin(app->db, diag);
     if (status == STATUS_OK)
         status = db_now(app->db, &now, diag);
-    if (status == STATUS_OK && record->live)
-        status = running_hosts_record(app, host, true, diag);
     if (status == STATUS_OK)
         status = insert(app, host, name, now, record, diag);
     if (status == STATUS_OK)
@@ -115,10 +113,6 @@ enum status script_record_seen(struct application *app, const struct uuid *host,
 
     if (status == STATUS_OK)
         status = db_now(app->db, &now, diag);
-    if (status == STATUS_OK && ended)
-        status = running_hosts_record(app, host, false, diag);
-    else if (status == STATUS_OK)
-        status = running_hosts_confirm(app, diag);
     if (status == STATUS_OK) {
         const struct db_value params[] = {
             db_uuid(*host), ended ? db_null() : db_timestamp(now)};

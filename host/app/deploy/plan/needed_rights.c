@@ -1,6 +1,5 @@
 #include "app/deploy/plan/needed_rights.h"
 
-#include "app/deploy/plan/closing.h"
 #include "app/optional_tables.h"
 #include "app/publisher_use.h"
 #include "app/rebuild/projection_rename.h"
@@ -47,7 +46,6 @@ enum need {
     STRICT_COMMANDS = 1 << 25,
     RENAME = 1 << 26,         /* of a consumer, until it is applied */
     RENAME_COUNTER = 1 << 27, /* the same, without sequences */
-    FIRST_CLOSING = 1 << 28,  /* until it has raised the schema version */
     ERASURE = 1 << 29,
     ARCHIVING = 1 << 30,
 };
@@ -123,13 +121,12 @@ static const struct {
     {TABLE_EVENT_TAGS, ALL, TAGS, 0},
     {TABLE_TAG_RULES, ALL, TAGS, 0},
     {TABLE_TAG_HEADS, ALL, TAGS, 0},
-    {TABLE_CLOSED_STREAMS, ALL, FIRST_CLOSING, CLOSING},
-    {TABLE_SCHEMA_VERSION, U, FIRST_CLOSING, CLOSING},
+    {TABLE_CLOSED_STREAMS, ALL, CLOSING, 0},
     {TABLE_REBUILDS, ALL, 0, SIDE_BY_SIDE},
     {TABLE_EVENT_CONTRACTS, ALL, 0, FIELDS},
     {TABLE_CALL_KEYS, ALL, 0, CALLS},
     {TABLE_FAILURE_TRACES, ALL, 0, HOST},
-    {TABLE_STATE, ALL, FIRST_CLOSING, HOST},
+    {TABLE_STATE, ALL, CLOSING, HOST},
     {TABLE_EVENT_STORE, S | D, ARCHIVING, 0},
     {TABLE_SNAPSHOTS, S | D, ARCHIVING | ERASURE, 0},
     {TABLE_EVENT_STORE, S | I | U, ERASURE, 0},
@@ -367,23 +364,6 @@ static uint64_t rename_features(struct application *app,
     return 0;
 }
 
-/* The schema version shows whether any application has begun to close streams.
- * Sets *closes then, and returns FIRST_CLOSING if these scripts will begin. */
-static uint64_t closing_features(struct application *app, uint64_t features,
-                                 bool *closes)
-{
-    bool admits;
-
-    *closes = (features & CLOSING) != 0;
-    if (app->catalog == NULL ||
-        closing_admits_older(app, &admits, NULL) != STATUS_OK)
-        return 0;
-    if (admits)
-        return when(*closes, FIRST_CLOSING);
-    *closes = true;
-    return 0;
-}
-
 /* An operator can archive or erase at any time, and every host then reads these
  * tables. The privileges must therefore be granted beforehand. A host works
  * without the erased events, so only a plan for a named user lists them. */
@@ -405,7 +385,7 @@ enum status needed_rights_survey(struct application *app,
     const struct names *names = &app->settings->names;
     uint64_t features = features_of(app, script);
     struct wants w = {.app = app, .columns = COLUMNS_EMPTY};
-    bool closes = false;
+    const bool closes = (features & CLOSING) != 0;
     enum status status;
 
     *found = (struct needed_rights){.tables = required_tables(features)};
@@ -416,8 +396,6 @@ enum status needed_rights_survey(struct application *app,
         status = columns_read(app->db, &w.columns, diag);
     if (status == STATUS_OK)
         features |= rename_features(app, script);
-    if (status == STATUS_OK)
-        features |= closing_features(app, features, &closes);
     db_rollback(app->db);
     found->tables = required_tables(features);
     want(&w, "", RIGHT_SCHEMA, true);

@@ -417,7 +417,6 @@ static const struct {
     {.run = plan_first_names},
     {.run = plan_aggregates},
     {.run = plan_sources},
-    {.run = closing_inspect},
     {.features = FEATURE_BEFORE_ARCHIVES},
     {.run = closing_inspect_archives},
     {.features = FEATURE_BEFORE_CONTRACTS},

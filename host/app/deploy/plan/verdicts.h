@@ -57,7 +57,6 @@ enum verdict {
     X(DEADLINE, "deadline", WARN, ACCEPT)                                      \
     X(STATE, "state", WARN, ACCEPT)                                            \
     X(ARCHIVED, "archived", HALT, ACCEPT)                                      \
-    X(SCHEMA_VERSION, "schema-version", WARN, WARN)                            \
     X(FIELDS, "fields", WARN, WARN)                                            \
     X(CORRECTION, "correction", WARN, WARN)                                    \
     X(TAG, "tag", REBUILD, REBUILD)                                            \

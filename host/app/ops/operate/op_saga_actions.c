@@ -1,7 +1,6 @@
 /* An operator's actions on one saga, and on all that match a filter. */
 #include "app/ops/operate/saga_sweep.h"
 #include "app/optional_tables.h"
-#include "app/rollout.h"
 #include "model/saga/saga_delete.h"
 
 /* clang-format off */
@@ -59,19 +58,6 @@ static enum status check_confirm(struct op_call *call, struct diag *diag)
         return diag_set(diag, STATUS_USAGE,
                         "give either --command or --compensation");
     return STATUS_OK;
-}
-
-static enum status check_hosts(struct op_call *call, enum saga_step_order order,
-                               struct diag *diag)
-{
-    const char *what = order == SAGA_STEP_CANCEL ? "a cancellation"
-                       : op_flag(call, "fresh")  ? "a retry with --fresh"
-                       : op_text(call, "payload") != NULL
-                           ? "a confirmation with --payload"
-                           : NULL;
-
-    return what != NULL ? rollout_require_end(call->context.app, what, diag)
-                        : STATUS_OK;
 }
 
 /* --- results -------------------------------------------------------------- */
@@ -190,10 +176,7 @@ static enum status run_order(struct op_call *call, enum saga_step_order order,
                              struct diag *diag)
 {
     const struct saga_step_subject subject = subject_of(call);
-    enum status status = check_hosts(call, order, diag);
 
-    if (status != STATUS_OK)
-        return status;
     return store_order(call, order, &subject, &call->arena,
                        op_data(call, sizeof(struct saga_step_receipt)), diag);
 }
@@ -281,17 +264,15 @@ static enum status delete_each(struct op_call *call,
 static enum status run_retry_many(struct op_call *call, struct diag *diag)
 {
     static const struct saga_sweep_action action = {awaits_reply, retry_each};
-    enum status status = check_hosts(call, SAGA_STEP_RETRY, diag);
 
-    return status == STATUS_OK ? saga_sweep(call, &action, diag) : status;
+    return saga_sweep(call, &action, diag);
 }
 
 static enum status run_cancel_many(struct op_call *call, struct diag *diag)
 {
     static const struct saga_sweep_action action = {is_active, cancel_each};
-    enum status status = check_hosts(call, SAGA_STEP_CANCEL, diag);
 
-    return status == STATUS_OK ? saga_sweep(call, &action, diag) : status;
+    return saga_sweep(call, &action, diag);
 }
 
 static enum status run_delete_many(struct op_call *call, struct diag *diag)

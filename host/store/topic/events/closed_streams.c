@@ -2,7 +2,6 @@
 
 #include "base/refusal.h"
 #include "sql_statements.h"
-#include "store/schema/schema.h"
 #include "store/topic/events/append_call.h"
 #include "store/topic/events/event_store_parts.h"
 
@@ -14,24 +13,6 @@ static enum status note_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* No type is closable below SCHEMA_VERSION_CLOSING. From that version on, the
- * denial in `diag` is returned. */
-static enum status excuse_denial(struct db *db, struct diag *diag)
-{
-    const struct diag denial = *diag;
-    int64_t version = 0;
-    bool found;
-    enum status status = db_rollback_to(db, diag);
-
-    if (status == STATUS_OK)
-        status = db_query_int64(db, SQL(SCHEMA_VERSION_READ), &version, &found,
-                                diag);
-    if (status != STATUS_OK || version < SCHEMA_VERSION_CLOSING)
-        return status;
-    *diag = denial;
-    return STATUS_PERMANENT;
-}
-
 enum status closed_streams_is_closable(struct db *db,
                                        struct text aggregate_type,
                                        bool *closable, struct diag *diag)
@@ -39,18 +20,10 @@ enum status closed_streams_is_closable(struct db *db,
     const struct db_value params[] = {db_string(CLOSED_STREAMS_KIND),
                                       db_text_value(aggregate_type),
                                       db_string("")};
-    enum status status = db_savepoint(db, diag);
 
     *closable = false;
-    if (status != STATUS_OK)
-        return status;
-    status = db_rows_each(db, DB_BIND_ALL(SQL_STATE_GET, params), note_row,
-                          closable, diag);
-    /* The table is optional. */
-    if (status == STATUS_PERMANENT)
-        return diag->denied ? excuse_denial(db, diag)
-                            : db_rollback_to(db, diag);
-    return status == STATUS_OK ? db_release(db, diag) : status;
+    return db_rows_each(db, DB_BIND_ALL(SQL_STATE_GET, params), note_row,
+                        closable, diag);
 }
 
 enum status closed_streams_allow(struct event_store *store,

@@ -13,9 +13,7 @@
 /** The kind of the rows in MOONTIDE_STATE. Their names are aggregate types. */
 #define CLOSED_STREAMS_KIND "closable"
 
-/** Whether the type is stored as closable. It needs a transaction. Returns
- * PERMANENT if some type is closable and the user may not read MOONTIDE_STATE.
- */
+/** Whether the type is stored as closable. */
 enum status closed_streams_is_closable(struct db *db,
                                        struct text aggregate_type,
                                        bool *closable,
