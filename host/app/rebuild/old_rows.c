@@ -22,7 +22,6 @@ struct search {
     bool shared;       /* another declaration's script names that table too */
     const char *owner; /* the other projection, or NULL */
     bool own;
-    struct state_table state;
     bool was_used; /* the name was renamed or unsubscribed before */
 };
 
@@ -226,6 +225,8 @@ static enum status find_lost_checkpoints(struct search *s,
 {
     struct application *app = s->app;
     const struct declaration *d = s->declaration;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     const char *successor, *dropped = NULL;
     struct checkpoints stored;
     struct checkpoint_lock lock;
@@ -238,10 +239,7 @@ static enum status find_lost_checkpoints(struct search *s,
     *lost = !row->exists;
     if (*lost || registry_verdict(row, &d->fingerprint) == FINGERPRINT_CHANGED)
         return STATUS_OK;
-    status = state_table_open(&s->state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = dropped_source_find(&s->state, row, d->sources, &dropped,
-                                     diag);
+    status = dropped_source_find(&state, row, d->sources, &dropped, diag);
     checkpoints_init(&stored, app->settings->partitions);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = checkpoint_read(app->db, row->id, d->sources[i], &stored,
@@ -261,17 +259,16 @@ enum status old_rows_subscribe(struct application *app,
     const struct consumer_row *before = &found->row;
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     int64_t now = clock_now(&app->clock);
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     struct consumer_row row;
-    enum status status = state_table_open(&state, app->db,
-                                          &app->settings->names, diag);
+    enum status status;
 
     if (found->repeats)
         log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
                   "was unsubscribed and has no reset, so it applies all events "
                   "again to the rows that remain");
-    if (status == STATUS_OK)
-        status = db_begin(app->db, diag);
+    status = db_begin(app->db, diag);
     for (size_t i = 0; status == STATUS_OK && before->exists && i < d->nsources;
          i++)
         status = dropped_source_clear(&state, before, d->sources[i], diag);

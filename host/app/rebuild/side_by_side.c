@@ -6,7 +6,6 @@
 #include "app/rebuild/side_by_side_check.h"
 #include "base/hash.h"
 #include "engine/rows/lost_history.h"
-#include "store/schema/schema.h"
 #include "store/schema/table_swap.h"
 #include "store/topic/models/compaction.h"
 #include "store/topic/read_model_topic.h"
@@ -23,8 +22,7 @@ struct request {
     struct rebuild_report *report;
     bool automatic;
     struct shadow shadow;
-    bool trial;         /* leaves everything unchanged */
-    bool lacks_records; /* a trial has found no MOONTIDE_REBUILDS */
+    bool trial; /* leaves everything unchanged */
 };
 
 static bool is_sql(const struct declaration *d)
@@ -309,21 +307,6 @@ static enum status clean_up(struct request *r, struct diag *diag)
                : STATUS_OK;
 }
 
-/* A trial must not leave MOONTIDE_REBUILDS behind. Unless it can undo DDL, it
- * writes no record. */
-static enum status read_record(struct request *r, struct diag *diag)
-{
-    struct shadow *s = &r->shadow;
-    table_bits table = TABLE_BIT(TABLE_REBUILDS);
-    enum status status = STATUS_OK;
-
-    if (!r->lacks_records)
-        return shadow_read_record(s, diag);
-    if ((db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
-        status = schema_create(s->db, s->names, &table, diag);
-    return status == STATUS_OK ? shadow_read(s, diag) : status;
-}
-
 static enum status with_schema_lock(struct request *r,
                                     enum status (*fn)(struct request *,
                                                       struct diag *),
@@ -333,7 +316,7 @@ static enum status with_schema_lock(struct request *r,
     enum status status = db_begin_schema(s->db, diag);
 
     if (status == STATUS_OK)
-        status = read_record(r, diag);
+        status = shadow_read_record(s, diag);
     if (status == STATUS_OK &&
         (s->phase == SHADOW_SWITCHING || s->phase == SHADOW_SYNCING))
         status = diag_set(diag, STATUS_CONFLICT,
@@ -350,7 +333,7 @@ static enum status run_once(struct request *r, struct diag *diag)
 {
     const struct rebuild_order *order = r->order;
     struct shadow *s = &r->shadow;
-    bool starts = order->side_by_side || order->rollback, has_records = true;
+    bool starts = order->side_by_side || order->rollback;
     const struct side_by_side_check check = {r->app, r->declaration, order, s};
     struct diag ignored;
     enum status status = shadow_step_finish_switch(r->app, s, diag);
@@ -371,12 +354,7 @@ static enum status run_once(struct request *r, struct diag *diag)
                         s->projection);
     if (!starts)
         return STATUS_OK;
-    if (r->trial)
-        status = schema_has_table(s->db, s->names, TABLE_REBUILDS, &has_records,
-                                  diag);
-    r->lacks_records = !has_records;
-    if (status == STATUS_OK && has_records)
-        status = side_by_side_check_request(&check, diag);
+    status = side_by_side_check_request(&check, diag);
     if (status != STATUS_OK)
         return status;
     status = with_schema_lock(r, start, diag);
@@ -409,7 +387,6 @@ enum status side_by_side_run(struct application *app,
                         report,
                         false,
                         shadow_step_of(app, d->name),
-                        false,
                         false};
     enum status status = run(&r, diag);
 
@@ -484,8 +461,8 @@ static enum status on_change(struct application *app,
                                         .keep_us = SIDE_BY_SIDE_KEEP_US};
     struct rebuild_report report = {.table = NULL};
     struct request r = {
-        app,   script, d, &order, &report, true, shadow_step_of(app, d->name),
-        trial, false};
+        app,  script, d, &order, &report, true, shadow_step_of(app, d->name),
+        trial};
     enum status status = shadow_step_read(&r.shadow, diag);
 
     /* An in-place rebuild relies on the epoch rows that the sync writes. */

@@ -2,12 +2,10 @@
 
 #include "app/archived_reads.h"
 #include "app/declared_table.h"
-#include "app/optional_tables.h"
 #include "app/rebuild/shadow_tables.h"
 #include "engine/rows/lost_history.h"
 #include "sql_statements.h"
 #include "store/schema/rights.h"
-#include "store/schema/schema.h"
 #include "store/schema/table_swap.h"
 #include "store/topic/models/read_model_switch.h"
 
@@ -45,13 +43,9 @@ static enum status check_erasures(const struct side_by_side_check *check,
                                          RIGHT_SELECT};
     struct buffer line = BUFFER_EMPTY;
     int64_t count = 0;
-    bool exists;
-    enum status status = schema_has_table(s->db, s->names, TABLE_ERASURES,
-                                          &exists, diag);
+    bool found;
+    enum status status = rights_check(s->db, &wanted, 1, diag);
 
-    if (status != STATUS_OK || !exists)
-        return status;
-    status = rights_check(s->db, &wanted, 1, diag);
     if (status == STATUS_REFUSED)
         return diag_append(diag, "; a rollback needs it to check for forgotten "
                                  "subjects, unless you add --force");
@@ -62,7 +56,7 @@ static enum status check_erasures(const struct side_by_side_check *check,
         buffer_printf(&line, SHADOW_UNERASED, i == 0 ? s->row.id : s->table);
         status = db_query_int64(s->db,
                                 SQL(ERASURE_LEFT_IN, db_string(line.data)),
-                                &count, &exists, diag);
+                                &count, &found, diag);
     }
     db_rollback(s->db);
     buffer_free(&line);
@@ -97,11 +91,12 @@ static enum status check_declaration(const struct side_by_side_check *check,
 enum status side_by_side_check_request(const struct side_by_side_check *check,
                                        struct diag *diag)
 {
+    const struct rights_wanted wanted = {
+        check->shadow->names->table[TABLE_REBUILDS], RIGHT_ALL};
     enum status status = check_declaration(check, diag);
 
     if (status == STATUS_OK)
-        status = optional_tables_require(check->app, TABLE_BIT(TABLE_REBUILDS),
-                                         diag);
+        status = rights_check(check->app->db, &wanted, 1, diag);
     if (status == STATUS_OK && check->order->rollback && !check->order->force &&
         check->shadow->phase == SHADOW_KEPT)
         status = check_erasures(check, diag);

@@ -21,7 +21,7 @@ bool side_by_side_check_kind(const struct shadow *shadow,
                              const struct declaration *declaration);
 
 /** Outside a transaction: checks the declaration, the settings, the privileges
- * and the erasures. Creates MOONTIDE_REBUILDS if it is missing. */
+ * and the erasures. */
 enum status side_by_side_check_request(const struct side_by_side_check *check,
                                        struct diag *diag) MUST_CHECK;
 

@@ -18,7 +18,6 @@ struct work {
     struct table_setup *setup;
     struct db *db;
     struct arena arena;
-    table_bits host_tables; /* the missing ones */
     struct db_shape *typed; /* the tables of new typed events */
     size_t ntyped;
     bool creates, tries;
@@ -33,22 +32,6 @@ static bool creates(const struct table_setup *setup, size_t i)
 
     return setup->items[i].creates && setup->app->settings->schema_create &&
            (d->kind == DECLARATION_PROJECTION || d->tables_file != NULL);
-}
-
-static enum status find_host_tables(struct work *w, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    w->host_tables = 0;
-    for (enum table_id id = 0; status == STATUS_OK && id < TABLE_COUNT; id++) {
-        bool exists = true;
-
-        if ((w->setup->host_tables & TABLE_BIT(id)) != 0)
-            status = schema_has_table(w->db, &w->setup->app->settings->names,
-                                      id, &exists, diag);
-        w->host_tables |= exists ? 0 : TABLE_BIT(id);
-    }
-    return status;
 }
 
 /* An event's own table comes last, so the type is new until all exist. */
@@ -79,13 +62,11 @@ static enum status find_typed(struct work *w, struct diag *diag)
 static enum status find_work(struct work *w, struct diag *diag)
 {
     const struct table_setup *setup = w->setup;
-    enum status status = find_host_tables(w, diag);
+    enum status status = setup->typed ? find_typed(w, diag) : STATUS_OK;
 
-    if (status == STATUS_OK && setup->typed)
-        status = find_typed(w, diag);
     if (status == STATUS_OK && setup->renames)
         status = projection_rename_begin(&w->renames, diag);
-    w->creates = w->host_tables != 0 || w->ntyped > 0;
+    w->creates = w->ntyped > 0;
     for (size_t i = 0; i < setup->count; i++) {
         w->creates |= creates(setup, i);
         w->tries |= setup->items[i].tried;
@@ -136,11 +117,6 @@ static enum status create_all(void *arg, struct diag *diag)
     const struct table_setup *setup = w->setup;
     enum status status = new_objects_begin(&w->objects, diag);
 
-    if (status == STATUS_OK && w->host_tables != 0)
-        status = find_host_tables(w, diag);
-    if (status == STATUS_OK && w->host_tables != 0)
-        status = schema_create(w->db, &setup->app->settings->names,
-                               &w->host_tables, diag);
     for (size_t i = 0; status == STATUS_OK && i < w->ntyped; i++)
         status = create_typed(w->db, &w->typed[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < setup->count; i++)
@@ -215,10 +191,6 @@ static bool is_named(void *arg, const char *name, const char *table)
     const struct table_setup *setup = w->setup;
     const char *dialect = db_dialect(setup->app->db);
 
-    for (enum table_id id = 0; id < TABLE_COUNT; id++)
-        if ((w->host_tables & TABLE_BIT(id)) != 0 &&
-            strcasecmp(setup->app->settings->names.table[id], name) == 0)
-            return true;
     for (size_t i = 0; i < w->ntyped; i++)
         if (strcasecmp(w->typed[i].name, name) == 0)
             return true;

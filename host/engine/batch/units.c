@@ -115,11 +115,10 @@ static enum status renew_ids(struct consumer *c, const struct unit **units,
     enum status status = STATUS_OK;
 
     if (ids->epoch != c->row.epoch) {
-        struct state_table state;
+        const struct state_table state = state_table_of(c->env->db,
+                                                        c->env->names);
 
-        status = state_table_open(&state, c->env->db, c->env->names, diag);
-        if (status == STATUS_OK)
-            status = renewed_ids_read(ids, &state, &c->row, c->source, diag);
+        status = renewed_ids_read(ids, &state, &c->row, c->source, diag);
     }
     if (status != STATUS_OK || ids->count == 0)
         return status;

@@ -62,7 +62,7 @@ enum status acting_owner_load(struct consumer *c, const struct owner *owner,
 {
     struct consumer_acting_owner *s = &c->acting_owner;
     struct reservation all = {.single_owner = false};
-    struct state_table state;
+    const struct state_table state = state_table_of(c->env->db, c->env->names);
     enum status status;
 
     if (s->stopped && owner->is_acting)
@@ -73,13 +73,7 @@ enum status acting_owner_load(struct consumer *c, const struct owner *owner,
                                                        s->count > 0};
     if (!owner->is_acting && !owner->is_reserved)
         return STATUS_OK;
-    status = state_table_open(&state, c->env->db, c->env->names, diag);
-    if (status == STATUS_OK)
-        status = owner_awaited_read(&state, owner, &s->arena, &all.awaited,
-                                    diag);
-    /* A user who cannot read the types must not pass them. */
-    if (status == STATUS_OK && owner->is_acting && all.awaited.count == 0)
-        return stop(c, diag);
+    status = owner_awaited_read(&state, owner, &s->arena, &all.awaited, diag);
     if (status == STATUS_OK && s->only_reserved)
         status = reservation_read(&state, owner, c->declaration.version,
                                   &s->arena, &all, diag);

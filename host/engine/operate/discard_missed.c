@@ -159,9 +159,9 @@ static enum status discard_all(struct operation *op, void *arg,
 {
     struct discard_missed *discard = arg;
     struct discarding d = {op, discard, .ids.last_ms = 0};
-    struct state_table state;
-    enum status status = state_table_open(&state, op->env->db, op->env->names,
-                                          diag);
+    const struct state_table state = state_table_of(op->env->db,
+                                                    op->env->names);
+    enum status status = STATUS_OK;
 
     discard->ranges = 0;
     (void)snprintf(discard->consumer_type, sizeof(discard->consumer_type), "%s",

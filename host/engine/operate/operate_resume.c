@@ -200,16 +200,13 @@ static enum status accept_declaration(struct operation *op,
                                       struct diag *diag)
 {
     const struct fingerprint *fingerprint = declared_now(op);
-    struct state_table state;
+    const struct state_table state = state_table_of(op->env->db,
+                                                    op->env->names);
     enum status status;
 
     /* Another kind of consumer was halted because it might repeat work. */
-    if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0) {
-        status = state_table_open(&state, op->env->db, op->env->names, diag);
-        return status == STATUS_OK
-                   ? held_return_end(&state, &op->row, NULL, diag)
-                   : status;
-    }
+    if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0)
+        return held_return_end(&state, &op->row, NULL, diag);
     if (fingerprint == NULL)
         return diag_set(
             diag, STATUS_REFUSED,

@@ -92,22 +92,12 @@ static enum status remove_all(struct operation *op, const char *source,
     return remove_consumer(op, diag);
 }
 
-/* Records that a projection's rows outlive its checkpoints. An application with
- * only SQL projections may lack the privilege, which must not prevent the
- * unsubscribe. */
+/* Records that a projection's rows outlive its checkpoints. */
 static enum status note_former(struct operation *op, struct diag *diag)
 {
-    struct db *db = op->env->db;
-    enum status status;
-
     if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0)
         return STATUS_OK;
-    status = db_savepoint(db, diag);
-    if (status == STATUS_OK)
-        status = former_write(db, op->name, op->name, diag);
-    if (status == STATUS_PERMANENT)
-        return db_rollback_to(db, diag);
-    return status == STATUS_OK ? db_release(db, diag) : status;
+    return former_write(op->env->db, op->name, op->name, diag);
 }
 
 /* Updates the consumer's rows in the state table. */
@@ -116,16 +106,13 @@ static enum status note_state(struct operation *op, const char *source,
 {
     const struct operate_env *env = op->env;
     const bool is_projection = strcmp(op->type, CONSUMER_TYPE_PROJECTION) == 0;
-    struct state_table state;
-    enum status status;
+    const struct state_table state = state_table_of(env->db, env->names);
+    enum status status = STATUS_OK;
 
     if (is_projection && gone)
         return lost_history_move(
             &(struct lost_history){NULL, env->db, env->names, op->name}, NULL,
             diag);
-    status = state_table_open(&state, env->db, env->names, diag);
-    if (status != STATUS_OK)
-        return status;
     if (is_projection)
         return dropped_source_write(&state, &op->row, source, diag);
     for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {

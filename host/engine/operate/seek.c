@@ -233,12 +233,10 @@ static enum status read_holds(struct operation *op, struct seek *s,
                               struct diag *diag)
 {
     struct held_return hold = {.count = 0};
-    enum status status = STATUS_OK;
+    enum status status;
 
-    if (op->row.halt_reason == HALT_DECLARATION_CHANGED)
-        status = state_table_open(&s->state, op->env->db, op->env->names, diag);
-    if (status == STATUS_OK)
-        status = held_return_read(&s->state, &op->row, &op->arena, &hold, diag);
+    s->state = state_table_of(op->env->db, op->env->names);
+    status = held_return_read(&s->state, &op->row, &op->arena, &hold, diag);
     s->holds = 0;
     for (size_t i = 0; i < hold.count; i++)
         if (strcmp(hold.sources[i].key, s->order->source) == 0)
@@ -317,23 +315,20 @@ static enum status cut_holes(struct operation *op, const struct seek *s,
 static enum status renew_ids(struct operation *op, const struct seek *s,
                              struct diag *diag)
 {
-    const struct operate_env *env = op->env;
-    struct state_table state;
-    enum status status = state_table_open(&state, env->db, env->names, diag);
+    const struct state_table state = state_table_of(op->env->db,
+                                                    op->env->names);
 
-    return status == STATUS_OK
-               ? renewed_ids_add(&state, &op->row, s->order->source,
-                                 s->order->position, diag)
-               : status;
+    return renewed_ids_add(&state, &op->row, s->order->source,
+                           s->order->position, diag);
 }
 
 /* The ranges of all sources must follow to the next epoch. */
 static enum status cut_missed(struct operation *op, const struct seek *s,
                               struct diag *diag)
 {
-    const struct operate_env *env = op->env;
-    struct state_table state;
-    enum status status = state_table_open(&state, env->db, env->names, diag);
+    const struct state_table state = state_table_of(op->env->db,
+                                                    op->env->names);
+    enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
         const char *source = op->sources[i].name;

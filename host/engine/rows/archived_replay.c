@@ -99,7 +99,7 @@ enum status archived_replay_note_types(const struct state_table *state,
         json_write_string(&json, filter->types[i]);
     }
     buffer_append_char(&json, ']');
-    if (status == STATUS_OK && stored == NULL && state->writable)
+    if (status == STATUS_OK && stored == NULL)
         status = state_table_put(state, TYPES_KIND, sources,
                                  arena_string(&arena, filter->aggregates[0]),
                                  json.data, diag);
@@ -140,12 +140,10 @@ static enum status compare_types(const struct archived_rebuild *r,
         archived->arena,
         (struct text){row->fingerprint, strcspn(row->fingerprint, ",")});
     const char *json = NULL;
-    struct state_table state;
-    enum status status = state_table_open(&state, r->db, r->names, diag);
+    const struct state_table state = state_table_of(r->db, r->names);
+    const enum status status = read_types(&state, sources, &r->filter,
+                                          archived->arena, &json, diag);
 
-    if (status == STATUS_OK)
-        status = read_types(&state, sources, &r->filter, archived->arena, &json,
-                            diag);
     if (json == NULL || json[0] != '[' ||
         json_check(text_of(json), NULL, NULL) != STATUS_OK ||
         !agree(json, r, TEXT_LITERAL("*"))) {
@@ -267,12 +265,9 @@ enum status archived_rebuild_judge(struct archived_rebuild *r, bool locks,
 static enum status note_rows(const struct archived_rebuild *r,
                              const char *consumer_id, struct diag *diag)
 {
-    struct state_table state;
+    const struct state_table state = state_table_of(r->db, r->names);
     char count[24];
-    enum status status = state_table_open(&state, r->db, r->names, diag);
 
-    if (status != STATUS_OK || !state.writable)
-        return status;
     (void)snprintf(count, sizeof(count), "%" PRId64, r->rows);
     return r->keeps && r->rows > 0
                ? state_table_put(&state, ARCHIVED_REPLAY_KIND, consumer_id, "",

@@ -149,7 +149,7 @@ enum status delivery_name_load_keyed(const struct state_table *state,
 
     if (status == STATUS_OK && stored != NULL)
         *keyed = strcmp(stored, "true") == 0;
-    else if (status == STATUS_OK && state->writable)
+    else if (status == STATUS_OK)
         status = state_table_put(state, KIND, consumer_id, "",
                                  *keyed ? "true" : "false", diag);
     arena_free(&arena);
@@ -173,9 +173,8 @@ enum status delivery_name_load_generation(const struct state_table *state,
         (user == NULL || strstr(user, row->id) == NULL)) {
         snprintf(value, sizeof(value), "%" PRId64 " %s", ++name->generation,
                  row->id);
-        if (state->writable)
-            status = state_table_put(state, GENERATION_KIND, name->text.data,
-                                     type, value, diag);
+        status = state_table_put(state, GENERATION_KIND, name->text.data, type,
+                                 value, diag);
     }
     arena_free(&arena);
     return status;

@@ -14,9 +14,7 @@ enum status dropped_source_write(const struct state_table *state,
     char epoch[24];
 
     (void)snprintf(epoch, sizeof(epoch), "%lld", (long long)row->epoch);
-    return state->writable
-               ? state_table_put(state, KIND, row->id, source, epoch, diag)
-               : STATUS_OK;
+    return state_table_put(state, KIND, row->id, source, epoch, diag);
 }
 
 enum status dropped_source_find(const struct state_table *state,
@@ -43,7 +41,5 @@ enum status dropped_source_clear(const struct state_table *state,
                                  const struct consumer_row *row,
                                  const char *source, struct diag *diag)
 {
-    return state->writable
-               ? state_table_delete(state, KIND, row->id, source, diag)
-               : STATUS_OK;
+    return state_table_delete(state, KIND, row->id, source, diag);
 }

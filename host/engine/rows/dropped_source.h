@@ -2,8 +2,7 @@
  * Dropped source -- records that `unsubscribe --source` has deleted checkpoints
  * of a projection. Its read models still hold those messages, so it needs a
  * rebuild before it reads that source again. A rebuild outdates the record.
- * Without MOONTIDE_STATE, nothing is recorded. All functions run in the
- * caller's transaction.
+ * All functions run in the caller's transaction.
  */
 #ifndef HOST_ENGINE_ROWS_DROPPED_SOURCE_H
 #define HOST_ENGINE_ROWS_DROPPED_SOURCE_H

@@ -23,11 +23,10 @@ enum status held_return_begin(const struct state_table *state,
                               struct diag *diag)
 {
     char value[24];
-    enum status status = STATUS_OK;
+    enum status status;
 
     (void)snprintf(value, sizeof(value), "%" PRId64, position);
-    if (state->writable)
-        status = state_table_put(state, KIND, row->id, source, value, diag);
+    status = state_table_put(state, KIND, row->id, source, value, diag);
     return status == STATUS_OK
                ? registry_set_state(state->db, row, CONSUMER_HALTED,
                                     HALT_DECLARATION_CHANGED, now, diag)
@@ -38,7 +37,5 @@ enum status held_return_end(const struct state_table *state,
                             const struct consumer_row *row, const char *source,
                             struct diag *diag)
 {
-    return state->writable
-               ? state_table_delete(state, KIND, row->id, source, diag)
-               : STATUS_OK;
+    return state_table_delete(state, KIND, row->id, source, diag);
 }

@@ -22,7 +22,7 @@ enum status held_return_read(const struct state_table *state,
                              struct arena *arena, struct held_return *hold,
                              struct diag *diag) MUST_CHECK;
 
-/** Halts the consumer. Without the table, only `resume --accept` ends that. */
+/** Halts the consumer. */
 enum status held_return_begin(const struct state_table *state,
                               const struct consumer_row *row,
                               const char *source, int64_t position, int64_t now,

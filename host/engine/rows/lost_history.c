@@ -26,7 +26,7 @@ enum status lost_history_read(const struct lost_history *h, const char *topic,
 {
     struct arena arena = ARENA_EMPTY;
     struct high_water_mark mark = {.start = 0};
-    struct state_table state;
+    const struct state_table state = state_table_of(h->db, h->names);
     const char *accepted = NULL;
     enum status status = topic_mark_read(h->topics, h->db, topic, &mark, diag);
 
@@ -34,10 +34,8 @@ enum status lost_history_read(const struct lost_history *h, const char *topic,
     if (status != STATUS_OK || mark.start == 0 ||
         topic_table_source(topic) == NULL)
         return status;
-    status = state_table_open(&state, h->db, h->names, diag);
-    if (status == STATUS_OK)
-        status = state_table_get(&state, KIND, name_of(h, &arena), topic,
-                                 &arena, &accepted, diag);
+    status = state_table_get(&state, KIND, name_of(h, &arena), topic, &arena,
+                             &accepted, diag);
     if (accepted != NULL && strtoll(accepted, NULL, 10) >= mark.start)
         *through = 0;
     arena_free(&arena);
@@ -70,16 +68,15 @@ enum status lost_history_accept(const struct lost_history *h,
     const struct db_value params[] = {db_string(consumer_id), db_string(topic),
                                       db_integer(start)};
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
+    const struct state_table state = state_table_of(h->db, h->names);
     char value[24];
-    enum status status = state_table_open(&state, h->db, h->names, diag);
+    enum status status;
 
     (void)snprintf(value, sizeof(value), "%lld", (long long)start);
-    if (status == STATUS_OK && state.writable)
-        status = start > 0 ? state_table_put(&state, KIND, name_of(h, &arena),
-                                             topic, value, diag)
-                           : state_table_delete(
-                                 &state, KIND, name_of(h, &arena), topic, diag);
+    status = start > 0 ? state_table_put(&state, KIND, name_of(h, &arena),
+                                         topic, value, diag)
+                       : state_table_delete(&state, KIND, name_of(h, &arena),
+                                            topic, diag);
     arena_free(&arena);
     if (status != STATUS_OK || start == 0)
         return status;
@@ -90,14 +87,12 @@ enum status lost_history_move(const struct lost_history *h, const char *to,
                               struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
+    const struct state_table state = state_table_of(h->db, h->names);
     struct state_row *rows = NULL;
     size_t count = 0;
-    enum status status = state_table_open(&state, h->db, h->names, diag);
+    enum status status = state_table_list(&state, KIND, h->projection, &arena,
+                                          &rows, &count, diag);
 
-    if (status == STATUS_OK && state.writable)
-        status = state_table_list(&state, KIND, h->projection, &arena, &rows,
-                                  &count, diag);
     for (size_t i = 0; status == STATUS_OK && to != NULL && i < count; i++)
         status = state_table_put(&state, KIND, to, rows[i].key, rows[i].value,
                                  diag);

@@ -2,7 +2,7 @@
  * Lost history -- the deleted messages that a projection's replay would lack.
  * Another program may delete rows of a source at any time. A forced rebuild
  * makes the projection reflect the remaining rows, so the rows that were gone
- * by then no longer count as lost. The optional state table remembers this.
+ * by then no longer count as lost. MOONTIDE_STATE remembers this.
  */
 #ifndef HOST_ENGINE_ROWS_LOST_HISTORY_H
 #define HOST_ENGINE_ROWS_LOST_HISTORY_H

@@ -9,12 +9,8 @@
  * "AFTER UPTO", then each edge as "KEY COUNT POSITION...", then the type and
  * its exceptions as "LENGTH:TEXT". Aggregates may follow in that form, after
  * "=" (only these) or "^" (all others), and then "!ATTEMPTS SUSPECT_THROUGH".
- * A deferred range continues with "?", and an ordinary one with "@REMOVED_AT",
- * which 0.6.0 ignores.
- *
- * Moontide 0.5.0 shares the first kind, and knows only "AFTER UPTO". If it
- * deploys the handler, it drops the edges, and the range becomes inexact. It
- * ignores a narrowed range, whose key is not a type. */
+ * A deferred range continues with "?", and an ordinary one with "@REMOVED_AT".
+ * An inexact range has only "AFTER UPTO". */
 #define KIND        "passed-type"
 #define KIND_CLOSED "missed-events"
 
@@ -225,8 +221,7 @@ enum status missed_ranges_clear(struct missed_ranges *all, struct diag *diag)
     enum status status = missed_ranges_read_all(all, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < all->count; i++)
-        if (all->state->writable || all->list[i].phase != MISSED_INEXACT)
-            status = missed_range_delete(all, &all->list[i], diag);
+        status = missed_range_delete(all, &all->list[i], diag);
     return status;
 }
 

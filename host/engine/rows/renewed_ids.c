@@ -1,7 +1,5 @@
 #include "engine/rows/renewed_ids.h"
 
-#include "store/schema/schema.h"
-
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -17,20 +15,12 @@ enum status renewed_ids_read(struct renewed_ids *ids,
                              struct diag *diag)
 {
     const char *list = NULL;
-    bool hidden = false;
     enum status status;
 
     arena_reset(&ids->arena);
     *ids = (struct renewed_ids){.arena = ids->arena};
-    status = state->readable ? state_table_get(state, KIND, row->id, source,
-                                               &ids->arena, &list, diag)
-                             : schema_has_table(state->db, state->names,
-                                                TABLE_STATE, &hidden, diag);
-    if (status == STATUS_OK && hidden)
-        return diag_set(
-            diag, STATUS_CONFIG,
-            "`moontide seek` may have stored new ids in %s; grant SELECT on it",
-            state->names->table[TABLE_STATE]);
+    status = state_table_get(state, KIND, row->id, source, &ids->arena, &list,
+                             diag);
     for (char *end; list != NULL; list = end) {
         const int64_t after = strtoll(list, &end, 10);
 
@@ -68,9 +58,7 @@ enum status renewed_ids_add(const struct state_table *state,
 enum status renewed_ids_clear(const struct state_table *state,
                               const struct consumer_row *row, struct diag *diag)
 {
-    return state->writable
-               ? state_table_delete(state, KIND, row->id, NULL, diag)
-               : STATUS_OK;
+    return state_table_delete(state, KIND, row->id, NULL, diag);
 }
 
 struct uuid renewed_ids_map(const struct renewed_ids *ids, int64_t position,

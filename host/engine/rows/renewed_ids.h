@@ -4,7 +4,7 @@
  * row could look like a duplicate to the receiver of a listener or route.
  *
  * Each renewal covers the positions after its own, and raises the consumer's
- * epoch. The optional state table keeps the renewals of each consumer.
+ * epoch. MOONTIDE_STATE keeps the renewals of each consumer.
  */
 #ifndef HOST_ENGINE_ROWS_RENEWED_IDS_H
 #define HOST_ENGINE_ROWS_RENEWED_IDS_H

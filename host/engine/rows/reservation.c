@@ -90,7 +90,7 @@ enum status reservation_clear(const struct state_table *state,
 {
     enum status status;
 
-    if (!owner->is_reserved || !state->writable)
+    if (!owner->is_reserved)
         return STATUS_OK;
     status = owner_set_reserved(state->db, owner->consumer_id, false, diag);
     return status == STATUS_OK

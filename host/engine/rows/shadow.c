@@ -2,7 +2,6 @@
 
 #include "engine/rows/hole.h"
 #include "sql_statements.h"
-#include "store/schema/schema.h"
 #include "store/topic/models/read_model_switch.h"
 
 static const char *const phase_words[] = {"NONE",    "BUILDING", "SWITCHING",
@@ -114,15 +113,9 @@ static enum status read_rest(struct shadow *s, struct diag *diag)
 
 enum status shadow_read(struct shadow *s, struct diag *diag)
 {
-    bool has_table = s->phase != SHADOW_NONE;
     enum status status = read_consumers(s, diag);
 
-    if (status != STATUS_OK || !s->row.exists)
-        return status;
-    if (!has_table)
-        status = schema_has_table(s->db, s->names, TABLE_REBUILDS, &has_table,
-                                  diag);
-    return status == STATUS_OK && has_table ? read_rest(s, diag) : status;
+    return status == STATUS_OK && s->row.exists ? read_rest(s, diag) : status;
 }
 
 enum status shadow_read_record(struct shadow *s, struct diag *diag)

@@ -13,7 +13,7 @@
 #define SHADOW_SUFFIX "@shadow"
 
 /* An erasure records the id of the previous version's consumer with this line.
- * Version 0.3.0 recorded the kept table. */
+ * An open erasure of version 0.3.0 has the kept table instead. */
 #define SHADOW_UNERASED "kept-tables %s\n"
 
 enum shadow_phase {
@@ -60,8 +60,7 @@ const char *shadow_phase_word(enum shadow_phase phase);
 size_t shadow_name_stem(const char *consumer);
 
 /** Reads the rebuild's state. The caller sets db, names and
- * projection. The optional table MOONTIDE_REBUILDS is read only if the second
- * consumer exists. */
+ * projection. MOONTIDE_REBUILDS is read only if the second consumer exists. */
 enum status shadow_read(struct shadow *shadow, struct diag *diag) MUST_CHECK;
 /** Like shadow_read, but always reads MOONTIDE_REBUILDS. */
 enum status shadow_read_record(struct shadow *shadow,

@@ -335,8 +335,10 @@ enum status missed_step(struct consumer *c, int64_t key, bool *worked,
                         struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    struct letters l = {.consumer = c, .key = key};
-    enum status status = state_table_open(&l.state, env->db, env->names, diag);
+    struct letters l = {.consumer = c,
+                        .key = key,
+                        .state = state_table_of(env->db, env->names)};
+    enum status status;
 
     failure_set(&l.certain, true, CLASS,
                 "the event was passed while a deployment had removed its "
@@ -345,8 +347,7 @@ enum status missed_step(struct consumer *c, int64_t key, bool *worked,
                 "the event may have been passed while a deployment had removed "
                 "its handler; the key function has changed since, so check "
                 "for its effect before you retry it");
-    if (status == STATUS_OK && l.state.writable)
-        status = find_range(&l, diag);
+    status = find_range(&l, diag);
     c->retries.none_missed = status == STATUS_OK && l.range == NULL;
     if (l.range != NULL) {
         status = write_batch(&l, diag);
@@ -387,7 +388,7 @@ enum status missed_mark_rows(struct consumer *c, struct undelivered_row *rows,
                              size_t count, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    struct state_table state;
+    const struct state_table state = state_table_of(env->db, env->names);
     struct missed_ranges ranges = {&state, &c->row, c->source,
                                    .arena = &c->arena};
     struct failure *failure;
@@ -403,9 +404,7 @@ enum status missed_mark_rows(struct consumer *c, struct undelivered_row *rows,
                 "a deployment has removed the event's handler; deploy the "
                 "handler again, and then retry the event");
     failure->dead_letter = true;
-    status = state_table_open(&state, env->db, env->names, diag);
-    if (status == STATUS_OK)
-        status = missed_ranges_read(&ranges, false, diag);
+    status = missed_ranges_read(&ranges, false, diag);
     for (; i < count; i++)
         if (lacks_handler(c, &rows[i]) && must_keep(&ranges, &rows[i]))
             rows[i].damage = failure;

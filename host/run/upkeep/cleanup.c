@@ -1,7 +1,6 @@
 #include "run/upkeep/cleanup.h"
 
 #include "app/feature.h"
-#include "app/optional_tables.h"
 #include "base/backoff.h"
 #include "base/memory.h"
 #include "base/sizes.h"
@@ -24,14 +23,11 @@ static enum status command_digests(struct cleanup_batch *b, int64_t before,
                                    struct diag *diag)
 {
     int64_t deleted = 0;
-    enum status status = STATUS_OK;
+    const enum status status = command_digests_expire(
+        b->app->db, before, SIZE(CLEANUP_BATCH), &deleted, diag);
 
-    if (optional_tables_can_read(b->app, TABLE_COMMAND_DIGESTS))
-        status = command_digests_expire(b->app->db, before, SIZE(CLEANUP_BATCH),
-                                        &deleted, diag);
     b->more |= deleted >= SIZE(CLEANUP_BATCH);
-    /* Only a strict application needs privileges on the table. */
-    return status == STATUS_PERMANENT && diag->denied ? STATUS_OK : status;
+    return status;
 }
 
 static enum status command_results(struct cleanup_batch *b, struct diag *diag)
@@ -64,15 +60,11 @@ static enum status completed_sagas(struct cleanup_batch *b, struct diag *diag)
                                        SIZE(CLEANUP_SAGA_BATCH), &count, diag);
     status = db_end(app->db, status, diag);
     b->more = count == SIZE(CLEANUP_SAGA_BATCH);
-    /* Only an application with sagas needs privileges on their tables. */
-    return status == STATUS_PERMANENT && diag->denied && count == 0 ? STATUS_OK
-                                                                    : status;
+    return status;
 }
 
 static enum status orphaned_rounds(struct cleanup_batch *b, struct diag *diag)
 {
-    if (!b->app->has_saga_rounds)
-        return STATUS_OK;
     if (b->turn->state == NULL)
         b->turn->state = mem_alloc(sizeof(struct uuid));
     return saga_retention_sweep(b->app->db, b->turn->state, SIZE(CLEANUP_BATCH),
@@ -81,35 +73,18 @@ static enum status orphaned_rounds(struct cleanup_batch *b, struct diag *diag)
 
 static enum status settled_problems(struct cleanup_batch *b, struct diag *diag)
 {
-    return b->app->has_saga_rounds ? saga_problems_review(b->app->db, diag)
-                                   : STATUS_OK;
+    return saga_problems_review(b->app->db, diag);
 }
 
 static enum status stack_traces(struct cleanup_batch *b, struct diag *diag)
 {
-    struct application *app = b->app;
     struct trace_sweep *sweep = &b->cleanup->sweep;
-    bool usable = app->has_failure_traces || !b->first;
-    enum status status = STATUS_OK;
+    enum status status;
 
-    /* A supervisor has not prepared the tables of the scripts. */
-    if (!usable)
-        status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
-                                     &usable, diag);
     if (b->first)
         *sweep = (struct trace_sweep){.owner = TRACE_OF_MESSAGE};
-    while (status == STATUS_OK && usable && sweep->owner < TRACE_OWNERS) {
-        enum trace_owner owner = sweep->owner;
-
-        if (optional_tables_can_read(app, failure_trace_owner_table(owner)))
-            status = failure_trace_sweep(app->db, sweep, SIZE(CLEANUP_BATCH),
-                                         diag);
-        else
-            *sweep = (struct trace_sweep){.owner = owner + 1};
-        if (sweep->owner == owner)
-            break;
-    }
-    b->more = usable && sweep->owner < TRACE_OWNERS;
+    status = failure_trace_sweep(b->app->db, sweep, SIZE(CLEANUP_BATCH), diag);
+    b->more = sweep->owner < TRACE_OWNERS;
     return status;
 }
 

@@ -75,8 +75,7 @@ static enum status watch_source(struct watch *w, struct late_step *step,
                                 const struct declaration *source,
                                 struct diag *diag)
 {
-    struct late_search search = {source,      0,    SPAN,
-                                 log_success, step, LATE_RAISES_NONE};
+    struct late_search search = {source, 0, SPAN, log_success, step, 0};
     struct buffer key = BUFFER_EMPTY;
     const char *stored = NULL;
     int64_t before = 0, upgrade = step->inherited ? LATE_RAISES_FUTURE : 0;
@@ -91,8 +90,7 @@ static enum status watch_source(struct watch *w, struct late_step *step,
         search.after = before = strtoll(stored, &rest, 10);
         upgrade = strtoll(rest, NULL, 10);
     }
-    if (step->app->has_saga_rounds || upgrade == LATE_RAISES_FUTURE)
-        search.raises_after = upgrade;
+    search.raises_after = upgrade;
     /* Without an unconfirmed command, the first search skips the history. */
     if (status == STATUS_OK && stored == NULL)
         status = late_step_load(step, diag);
@@ -132,14 +130,10 @@ static enum status watch_saga(struct watch *w, const struct declaration *d,
 {
     struct application *app = w->batch->app;
     struct manifest manifest = {.count = 0};
-    enum status status = STATUS_OK;
+    enum status status = state_table_list(&w->state, MANIFEST_KIND, d->name,
+                                          &w->arena, &manifest.entries,
+                                          &manifest.count, diag);
 
-    if (w->state.db == NULL)
-        status = state_table_open(&w->state, app->db, &app->settings->names,
-                                  diag);
-    if (status == STATUS_OK && w->state.writable)
-        status = state_table_list(&w->state, MANIFEST_KIND, d->name, &w->arena,
-                                  &manifest.entries, &manifest.count, diag);
     for (size_t i = 0; status == STATUS_OK && i < manifest.count; i++) {
         struct late_step step = {
             .app = app, .script = app->script, .saga = d, .arena = &w->arena};
@@ -154,7 +148,9 @@ static enum status watch_saga(struct watch *w, const struct declaration *d,
 
 enum status late_watch_run(struct cleanup_batch *batch, struct diag *diag)
 {
-    struct watch w = {.batch = batch};
+    struct watch w = {
+        .batch = batch,
+        .state = state_table_of(batch->app->db, &batch->settings->names)};
     size_t count;
     const struct declaration *list = script_declarations(batch->app->script,
                                                          &count);

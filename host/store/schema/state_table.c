@@ -1,8 +1,6 @@
 #include "store/schema/state_table.h"
 
 #include "sql_statements.h"
-#include "store/schema/rights.h"
-#include "store/schema/schema.h"
 
 struct listing {
     struct arena *arena;
@@ -13,18 +11,20 @@ struct listing {
 enum status state_table_open(struct state_table *state, struct db *db,
                              const struct names *names, struct diag *diag)
 {
-    const char *table = names->table[TABLE_STATE];
-    bool exists;
-    enum status status = schema_has_table(db, names, TABLE_STATE, &exists,
-                                          diag);
+    (void)diag;
+    *state = state_table_of(db, names);
+    return STATUS_OK;
+}
 
-    *state = (struct state_table){db, names, false, false};
-    if (status == STATUS_OK && exists)
-        status = rights_held(db, table, RIGHT_ALL, &state->writable, diag);
-    state->readable = state->writable;
-    if (status == STATUS_OK && exists && !state->writable)
-        status = rights_held(db, table, RIGHT_SELECT, &state->readable, diag);
-    return status;
+/* PostgreSQL's own error names only the table. */
+static enum status name_privilege(const struct state_table *state,
+                                  const char *privilege, enum status status,
+                                  struct diag *diag)
+{
+    if (status != STATUS_PERMANENT || diag == NULL || !diag->denied)
+        return status;
+    return diag_append(diag, "; grant %s on %s", privilege,
+                       state->names->table[TABLE_STATE]);
 }
 
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
@@ -50,11 +50,10 @@ static enum status read_rows(const struct state_table *state,
     const int statement = nparams == 1   ? SQL_STATE_OF_KIND
                           : nparams == 2 ? SQL_STATE_OF_NAME
                                          : SQL_STATE_GET;
+    const enum status status = db_rows_each(
+        state->db, DB_BIND_N(statement, params, nparams), take_row, list, diag);
 
-    if (!state->readable)
-        return STATUS_OK;
-    return db_rows_each(state->db, DB_BIND_N(statement, params, nparams),
-                        take_row, list, diag);
+    return name_privilege(state, "SELECT", status, diag);
 }
 
 enum status state_table_get(const struct state_table *state, const char *kind,
@@ -90,16 +89,13 @@ enum status state_table_put(const struct state_table *state, const char *kind,
                             const char *name, const char *key,
                             const char *value, struct diag *diag)
 {
-    if (!state->writable)
-        return diag_set(diag, STATUS_CONFIG,
-                        "table %s is missing or cannot be written; run "
-                        "`moontide schema upgrade`, and grant SELECT, INSERT, "
-                        "UPDATE and DELETE on it",
-                        state->names->table[TABLE_STATE]);
-    return db_execute(state->db,
-                      SQL(STATE_PUT, db_string(kind), db_string(name),
-                          db_string(key), db_string(value)),
-                      NULL, diag);
+    const enum status status = db_execute(state->db,
+                                          SQL(STATE_PUT, db_string(kind),
+                                              db_string(name), db_string(key),
+                                              db_string(value)),
+                                          NULL, diag);
+
+    return name_privilege(state, "SELECT, INSERT and UPDATE", status, diag);
 }
 
 enum status state_table_delete(const struct state_table *state,
@@ -110,10 +106,9 @@ enum status state_table_delete(const struct state_table *state,
                                       db_string(key)};
     const int statement = key != NULL ? SQL_STATE_DELETE
                                       : SQL_STATE_DELETE_NAME;
+    const enum status status = db_execute(
+        state->db, DB_BIND_N(statement, params, key != NULL ? 3 : 2), NULL,
+        diag);
 
-    if (!state->readable)
-        return STATUS_OK;
-    return db_execute(state->db,
-                      DB_BIND_N(statement, params, key != NULL ? 3 : 2), NULL,
-                      diag);
+    return name_privilege(state, "SELECT and DELETE", status, diag);
 }

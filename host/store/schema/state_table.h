@@ -1,13 +1,12 @@
 /*
- * State table -- MOONTIDE_STATE, an optional table of small text values.
+ * State table -- MOONTIDE_STATE, a table of small text values.
  *
  * A row is identified by a kind, a name and a key. Each kind belongs to one
  * module. A kind has at most 40 characters, and a name or key at most 255.
  * Either may be "".
  *
- * The table may be missing, or the user may lack its privileges. Reads then
- * find nothing. Every function runs in the caller's transaction, if one is
- * open.
+ * A structured value is JSON. Every function runs in the caller's transaction,
+ * if one is open. An error for a missing privilege names that privilege.
  */
 #ifndef HOST_STORE_SCHEMA_STATE_TABLE_H
 #define HOST_STORE_SCHEMA_STATE_TABLE_H
@@ -26,8 +25,13 @@ struct state_row {
     const char *name, *key, *value;
 };
 
-/** Determines whether the table can be read and written. It creates nothing.
- * It reads the database's catalog, so keep the result between batches. */
+static inline struct state_table state_table_of(struct db *db,
+                                                const struct names *names)
+{
+    return (struct state_table){db, names, true, true};
+}
+
+/** Like state_table_of. */
 enum status state_table_open(struct state_table *state, struct db *db,
                              const struct names *names,
                              struct diag *diag) MUST_CHECK;
@@ -45,13 +49,12 @@ enum status state_table_list(const struct state_table *state, const char *kind,
                              struct state_row **rows, size_t *count,
                              struct diag *diag) MUST_CHECK;
 
-/** Inserts or replaces a row. CONFIG unless the table is writable. */
+/** Inserts or replaces a row. */
 enum status state_table_put(const struct state_table *state, const char *kind,
                             const char *name, const char *key,
                             const char *value, struct diag *diag) MUST_CHECK;
 
-/** Deletes a row, or all rows of the name if `key` is NULL. Does nothing
- * unless the table is readable. */
+/** Deletes a row, or all rows of the name if `key` is NULL. */
 enum status state_table_delete(const struct state_table *state,
                                const char *kind, const char *name,
                                const char *key, struct diag *diag) MUST_CHECK;

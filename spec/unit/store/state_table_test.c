@@ -1,4 +1,4 @@
-/* The table of small state, with and without its existence. */
+/* The table of small state. */
 /* Tags: #wide */
 #include "db_support.h"
 
@@ -13,7 +13,7 @@ struct rig {
     struct arena arena;
 };
 
-static void open_rig(struct rig *rig, struct fixture *f, const char *script)
+static void open_rig(struct rig *rig, struct fixture *f)
 {
     const struct schema_options options = {
         .names = &rig->names, .partitions = 4, .create = true};
@@ -21,13 +21,11 @@ static void open_rig(struct rig *rig, struct fixture *f, const char *script)
     *rig = (struct rig){.f = f};
     names_default(&rig->names);
     ok(f, schema_prepare(f->db, &options, &f->diag));
-    if (script != NULL)
-        ok(f, db_script(f->db, text_of(script), DB_HOST, &f->diag));
     ok(f, catalog_open(db_dialect(f->db), rig->names.fill, &rig->catalog,
                        &f->diag));
     db_use_catalog(f->db, rig->catalog);
     ok(f, db_begin(f->db, &f->diag));
-    ok(f, state_table_open(&rig->state, f->db, &rig->names, &f->diag));
+    rig->state = state_table_of(f->db, &rig->names);
 }
 
 static void close_rig(struct rig *rig)
@@ -61,7 +59,7 @@ static void rows_are_put_replaced_listed_and_deleted(void **state)
     struct fixture *f = *state;
     struct rig rig;
 
-    open_rig(&rig, f, NULL);
+    open_rig(&rig, f);
     ok(f, state_table_put(&rig.state, "k", "a", "", "old", &f->diag));
     ok(f, state_table_put(&rig.state, "k", "a", "", "new", &f->diag));
     ok(f, state_table_put(&rig.state, "k", "a", "x", "", &f->diag));
@@ -81,25 +79,10 @@ static void rows_are_put_replaced_listed_and_deleted(void **state)
     close_rig(&rig);
 }
 
-static void a_missing_table_is_empty_and_refuses_writes(void **state)
-{
-    struct fixture *f = *state;
-    struct rig rig;
-
-    open_rig(&rig, f, "DROP TABLE MOONTIDE_STATE");
-    assert_null(get(&rig, "a", ""));
-    assert_int_equal(count(&rig, NULL), 0);
-    ok(f, state_table_delete(&rig.state, "k", "a", NULL, &f->diag));
-    assert_int_equal(state_table_put(&rig.state, "k", "a", "", "v", &f->diag),
-                     STATUS_CONFIG);
-    close_rig(&rig);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         on_every_driver(rows_are_put_replaced_listed_and_deleted),
-        on_every_driver(a_missing_table_is_empty_and_refuses_writes),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

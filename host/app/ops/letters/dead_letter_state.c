@@ -3,7 +3,6 @@
 #include "app/ops/letters/dead_letter_events.h"
 #include "app/ops/letters/dead_letter_rows.h"
 #include "app/ops/replay/replay.h"
-#include "app/optional_tables.h"
 #include "store/topic/events/event_stream.h"
 #include "store/topic/previous_messages.h"
 #include "store/topic/read_model_topic.h"
@@ -106,8 +105,7 @@ static enum status add_state(struct dead_letter_rows *s, struct diag *diag)
         status = dead_letter_rows_add(s, s->app->db,
                                       names->table[TABLE_SAGA_REVISIONS],
                                       ROWS_OF_INSTANCE, s->instance, diag);
-    if (status == STATUS_OK && d->nsteps > 0 && s->instance.len > 0 &&
-        optional_tables_can_read(s->app, TABLE_SAGA_ROUNDS))
+    if (status == STATUS_OK && d->nsteps > 0 && s->instance.len > 0)
         status = dead_letter_rows_add(s, s->app->db,
                                       names->table[TABLE_SAGA_ROUNDS],
                                       ROWS_OF_INSTANCE, s->instance, diag);
