@@ -2,6 +2,7 @@
 
 import importlib.resources
 import json
+import os
 import pathlib
 import re
 import shutil
@@ -14,7 +15,13 @@ from typing import Any
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 DOCS, SITE = ROOT / "docs", ROOT / "build/site"
+CHANGELOG = ROOT / "CHANGELOG.md"
 LINK = re.compile(r"\[([^][]+)\]\(([^)#:\s]+)(#[^)]*)?\)")
+
+
+def in_site(path: pathlib.Path) -> str:
+    """The changelog is the only page from outside docs/."""
+    return path.name if path == CHANGELOG else str(path.relative_to(DOCS))
 
 
 def sidebar() -> list[dict[str, Any]]:
@@ -24,7 +31,7 @@ def sidebar() -> list[dict[str, Any]]:
         title = part.partition("\n")[0]
         if not (DOCS / title.lower()).is_dir():
             continue
-        groups = {subject: [{text[0].upper() + text[1:]: page}
+        groups = {subject: [{text[0].upper() + text[1:]: in_site((DOCS / page).resolve())}
                             for text, page, _ in LINK.findall(links)]
                   for subject, links in re.findall(r"^\| ([^|]+) \| (\[.*) \|$", part, re.M)}
         if len(groups) == 1:
@@ -38,8 +45,11 @@ def for_site(page: pathlib.Path) -> str:
     """The site has no other files of the checkout, so links to those become paths."""
     def replace(link: re.Match[str]) -> str:
         target = (page.parent / link[2]).resolve()
-        if target.is_relative_to(DOCS) or not target.exists():
+        if not target.exists():
             return link[0]
+        if target.is_relative_to(DOCS) or target == CHANGELOG:
+            path = os.path.relpath(DOCS / in_site(target), (DOCS / in_site(page)).parent)
+            return f"[{link[1]}]({path}{link[3] or ''})"
         path = str(target.relative_to(ROOT))
         return f"`{path}`" if "/" in link[1] or link[1] == path else f"{link[1]} (`{path}`)"
 
@@ -48,8 +58,8 @@ def for_site(page: pathlib.Path) -> str:
 
 def build(work: pathlib.Path) -> int:
     shutil.copytree(DOCS, work / "docs")
-    for page in DOCS.rglob("*.md"):
-        (work / page.relative_to(ROOT)).write_text(for_site(page), encoding="utf-8")
+    for page in [*DOCS.rglob("*.md"), CHANGELOG]:
+        (work / "docs" / in_site(page)).write_text(for_site(page), encoding="utf-8")
     (work / "mkdocs.yml").write_text(json.dumps({
         "site_name": "Moontide", "site_dir": str(SITE), "nav": sidebar(),
         "use_directory_urls": False, "extra_css": ["manual.css"],

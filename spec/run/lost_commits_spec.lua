@@ -45,7 +45,7 @@ dialect.each(function(database)
     app:append { {} } -- the checkpoint skips this event
     app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 9"
     local last = app:refuses({ {} }, 3):match "has reached position 9 .* is at (%d+):"
-    local manual = process.read_file(folder.source "docs/reference/upgrades.md"):gsub("900", last)
+    local manual = process.read_file(folder.source "CHANGELOG.md"):gsub("900", last)
     local list, repair = manual:match "```sql(.-)```.-```sql(.-)```"
 
     assert.equal("ledger", app.db:value(list))

@@ -36,7 +36,7 @@ function manual.parse(page, text)
   return examples
 end
 
---- examples: the code of every example of README.md and docs/, by name.
+--- examples: the code of every example of README.md, CHANGELOG.md and docs/, by name.
 manual.examples = {}
 manual.openings = {}
 
@@ -57,6 +57,7 @@ local function add_folder(path)
 end
 
 add_page "README.md"
+add_page "CHANGELOG.md"
 add_folder "docs"
 
 --- code(name): the text of an example that another one builds on.

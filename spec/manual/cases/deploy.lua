@@ -65,12 +65,12 @@ local function beyond_the_last_event(case)
   case.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = CASE partition_no WHEN 0 THEN 950 ELSE 800 END"
 end
 
-cases["upgrades: Repairing a failover under 0.3.0"] = manual.everywhere(function(case, code)
+cases["CHANGELOG.md: Repairing a failover under 0.3.0"] = manual.everywhere(function(case, code)
   beyond_the_last_event(case)
   assert.equal("loans", case.db:value(code))
 end)
 
-cases["upgrades: Repairing a failover under 0.3.0 (2)"] = manual.everywhere(function(case, code)
+cases["CHANGELOG.md: Repairing a failover under 0.3.0 (2)"] = manual.everywhere(function(case, code)
   beyond_the_last_event(case)
   case.db:client(code)
   assert.equal("800|900", case.db:value "SELECT min(position), max(position) FROM CONSUMER_CHECKPOINTS")
