@@ -19,7 +19,7 @@ CONSUMERS = 3 * len(OUTGOING)
 STREAMS = 3
 EVENTS = 6  # on each day
 # The program of each day. The services are down on the second.
-ORDERS = {"new": "nnn", "upgrade": "ffn", "rollback": "fnf"}
+ORDERS = {"new": "nnn", "upgrade": "ffn", "early-upgrade": "fnn"}
 KEY_COLUMNS = {"EVENT_STORE": "aggregate_id", "EVENT_CAPTURE_RECORDS": "message_key",
                "OUTBOX": "ordering_key"}
 TABLES = ["CREATE TABLE tallies (id VARCHAR(100) PRIMARY KEY, n BIGINT)",
@@ -94,6 +94,8 @@ def observe(seed: int, number: int, order: str, triggers: list[str], trial: Tria
     collected: dict[str, list[Any]] = {"sent": [], "requests": [],
                                        **{f"tallies beside {name}": [] for name in OUTGOING}}
     for day, program in enumerate(programs, 1):
+        if day > 1:
+            trial.run(program, "schema", "upgrade", "--database", database.url)
         events = [event(chooser, day, index) for index in range(EVENTS)]
         plan = {"database": database.url, "now": f"2025-03-0{day}T08:00:00Z", "events": events,
                 "first": day == 1, "outage": day == 2}

@@ -13,7 +13,6 @@ from typing import Any
 import fixed_clock
 from case import Case, Observation, Trial, Workload, numbered
 
-FOLDERS = ["spec/proof/model", "scripts/model.d"]  # the second until 0.4.0
 SETTLE = 5  # seconds by which the step `settle` moves the clock
 # The model's driver would create a database, and drop it before the next program's turn.
 DRIVER = """require("moontide.testing").database = function() return os.getenv "COMPARE_URL" end
@@ -56,7 +55,9 @@ def observe(seed: int, number: int, upgrades: bool, trial: Trial) -> Observation
                  (trial.program, resumption(steps[:cut]) + steps[cut + 1:])]
     fixed_clock.install(trial)
     url, lines = trial.database().url, []
-    for program, plan in turns:
+    for turn, (program, plan) in enumerate(turns):
+        if turn:
+            trial.run(program, "schema", "upgrade", "--database", url)
         trial.write({"plan.json": json.dumps(plan), "drive.lua": DRIVER})
         lines += trial.run(program, "lua", "drive.lua", str(trial.folder), COMPARE_URL=url,
                            COMPARE_DRIVER=str(product.HERE / "driver.lua")).stdout.splitlines()
@@ -70,7 +71,7 @@ def observe(seed: int, number: int, upgrades: bool, trial: Trial) -> Observation
 
 
 def cases(workload: Workload) -> Iterator[Case]:
-    sys.path += [str(workload.source / folder) for folder in FOLDERS]
+    sys.path.append(str(workload.source / "spec/proof/model"))
     for number, dialect in numbered(workload, sqlite=5, postgres=2, mysql=1):
         upgrades = number % 2 == 0
         yield Case(f"results/model/{number}{'-upgrade' * upgrades}/{dialect}", dialect,

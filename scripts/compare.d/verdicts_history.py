@@ -151,6 +151,18 @@ class History(Site):
         self.deploy(app)
         return self.work()
 
+    def upgrade(self, number: int) -> bool:
+        """The plan precedes the migration, which a start or `schema upgrade` runs."""
+        self.program, self.step = self.trial.program, f"step {number} (upgrade)"
+        if not self.check(self.app):
+            return False
+        self.plan(self.app)
+        if self.chooser.random() < 0.5:
+            return self.start(self.app, "start") and self.work()
+        done = self.run(self.app, "schema", "upgrade")
+        return (self.decide("schema upgrade", refusal(done))
+                and self.advance(number, self.app, "after the migration"))
+
 
 def observe(seed: str, upgrades: bool, trial: Trial) -> Observation:
     history = History(trial, seed, Editor.first_release)
@@ -158,14 +170,13 @@ def observe(seed: str, upgrades: bool, trial: Trial) -> Observation:
     history.begin(trial.former if upgrades else trial.program)
     for number in range(1, STEPS + 1):
         if number == upgrade:
-            history.program, app, edits = trial.program, history.app, "upgrade"
-        elif upgrades and number == STEPS:
-            history.program, app, edits = trial.former, history.app, "downgrade"
+            continues = history.upgrade(number)
         elif history.previous != history.app and history.chooser.random() < 0.3:
-            app, edits = history.previous, f"return to {history.folder(history.previous)}"
+            continues = history.advance(number, history.previous,
+                                        f"return to {history.folder(history.previous)}")
         else:
-            app, edits = history.editor.next_release(history.app)
-        if not history.advance(number, app, edits):
+            continues = history.advance(number, *history.editor.next_release(history.app))
+        if not continues:
             break
     return history.stages
 
@@ -174,8 +185,7 @@ def observe_catalog(seed: str, upgrades: bool, trial: Trial) -> Observation:
     """Every kind of consumer, with every key function, meets the edits that do not concern it."""
     history = History(trial, seed, Editor.catalog)
     history.begin(trial.former if upgrades else trial.program)
-    history.program = trial.program
-    if upgrades and not history.advance(0, history.app, "upgrade"):
+    if upgrades and not history.upgrade(0):
         return history.stages
     for number, edit in enumerate(BYSTANDERS, 1):
         if not history.advance(number, *history.editor.edited(history.app, edit)):

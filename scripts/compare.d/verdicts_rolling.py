@@ -69,11 +69,15 @@ def observe(seed: str, upgrades: bool, trial: Trial) -> Observation:
     site = Rollout(trial, seed)
     first = site.editor.first_release()
     second, edits = site.editor.next_release(first)
+    steps = [(first, "first release"), *[(first, "upgrade")] * upgrades, (second, edits),
+             (first, f"undo: {edits}"), (second, f"redo: {edits}")]
+    site.program = trial.former if upgrades else trial.program
     running = None
-    for number, (app, title) in enumerate([(first, "first release"), (second, edits),
-                                           (first, f"undo: {edits}"), (second, f"redo: {edits}")]):
+    for number, (app, title) in enumerate(steps):
         site.step = f"step {number} ({title})"
-        site.program = trial.former if upgrades and not running else trial.program
+        if running and title == "upgrade":
+            stop(running)  # the migration is refused while a host of the former program runs
+            site.program = trial.program
         host = site.start(app)
         if host and running:
             stop(running)
