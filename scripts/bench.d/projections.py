@@ -65,18 +65,21 @@ def generate(path: pathlib.Path, count: int, accounts: int) -> Totals:
 
 
 class Store:
-    """A database with events, and the contenders that project them."""
+    """A database with events, and the contenders that project them. The baseline needs its own,
+    because its schema may differ."""
 
-    def __init__(self, bench: Any, options: argparse.Namespace, db: Any, accounts: int) -> None:
+    def __init__(self, bench: Any, options: argparse.Namespace, db: Any, accounts: int,
+                 baseline: bool = False) -> None:
         self.bench, self.options, self.db = bench, options, db
-        self.name = f"accounts_{accounts}_{options.events}"
+        self.program = options.baseline if baseline else bench.MOONTIDE
+        self.name = f"{'baseline' if baseline else 'accounts'}_{accounts}_{options.events}"
         self.folder = bench.WORK / "app-accounts"
         self.events = bench.WORK / f"{self.name}.ndjson"
         self.totals = generate(self.events, options.events, accounts)
         self.fill()
 
-    def command(self, program: pathlib.Path, *words: object) -> list[object]:
-        return [program, *self.bench.host(self.db, "accounts", self.name, *words)[1:]]
+    def command(self, *words: object) -> list[object]:
+        return [self.program, *self.bench.host(self.db, "accounts", self.name, *words)[1:]]
 
     def declare(self, script: str, copies: int) -> list[str]:
         shutil.rmtree(self.folder, ignore_errors=True)
@@ -91,8 +94,7 @@ class Store:
     def fill(self) -> None:
         self.declare(BY, 1)
         self.db.create(self.name)
-        program = self.options.baseline or self.bench.MOONTIDE
-        self.bench.must(self.command(program, "append", self.events))
+        self.bench.must(self.command("append", self.events))
         self.db.analyze(self.name)
         self.db.rows(self.name, "CREATE TABLE peer_checkpoint AS SELECT 0 AS at")
         self.db.settle(self.name)
@@ -108,12 +110,12 @@ class Store:
             raise SystemExit(f"bench: table {table} of {self.name} has wrong rows")
         self.db.rows(self.name, f"DROP TABLE {table}; TRUNCATE READ_MODEL_EPOCHS")
 
-    def host(self, program: pathlib.Path, script: str, copies: int = 1) -> Any:
+    def host(self, script: str, copies: int = 1) -> Any:
         names = self.declare(script, copies)
         # A child's peak would include the memory of this script, from before exec.
         peak = self.folder / "peak"
         result = self.bench.measured(["time", "-f%M", "-o", peak,
-                                      *self.command(program, "run", "--until-idle")])
+                                      *self.command("run", "--until-idle")])
         for name in names:
             self.check_and_drop(name, self.totals, state=script == BY)
         return result._replace(peak=int(peak.read_text()) * 1024)
@@ -157,10 +159,10 @@ def peers(bench: Any, options: argparse.Namespace, db: Any) -> Reports:
     few = generate(folder / "few.ndjson", EMMETT_EVENTS, ACCOUNTS)
     bench.must(["node", folder / "emmett.mjs", db.url(store.name), "-", folder / "few.ndjson"])
     return store.compare({
-        "indexed": partial(store.host, bench.MOONTIDE, INDEXED),
+        "indexed": partial(store.host, INDEXED),
         "node": partial(store.peer, store.totals, "node", folder / "loop.mjs"),
-        "unindexed": partial(store.host, bench.MOONTIDE, UNINDEXED),
-        "sql": partial(store.host, bench.MOONTIDE, SQL),
+        "unindexed": partial(store.host, UNINDEXED),
+        "sql": partial(store.host, SQL),
         "c": partial(store.peer, store.totals, bench.WORK / "postgres_overlap"),
         "emmett": partial(store.peer, few, "node", folder / "emmett.mjs"),
     }, [("unindexed", "node", 1.3), ("indexed", "node", 1.1), ("sql", "node", None),
@@ -177,9 +179,10 @@ def against_baseline(name: str, bench: Any, options: argparse.Namespace, db: Any
         bench.say(f"{name} is not run: it needs a database server and --baseline")
         return []
     script, copies, goal = BASELINE_CASES[name]
-    store = Store(bench, options, db, options.events if name == "keys" else ACCOUNTS)
-    return store.compare({name: partial(store.host, bench.MOONTIDE, script, copies),
-                          "baseline": partial(store.host, options.baseline, script, copies)},
+    accounts = options.events if name == "keys" else ACCOUNTS
+    store, other = (Store(bench, options, db, accounts, baseline) for baseline in (False, True))
+    return store.compare({name: partial(store.host, script, copies),
+                          "baseline": partial(other.host, script, copies)},
                          [(name, "baseline", goal)])
 
 

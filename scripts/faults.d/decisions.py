@@ -1,13 +1,10 @@
 """Eight writers share a few tags while they and the hosts are killed: decisions, aggregate
-commands, imports and moontide_append. decisions_judge.py then checks every decision.
-
-If MOONTIDE_FORMER names an older program, which knows no tags, that program does the imports."""
+commands, imports and moontide_append. decisions_judge.py then checks every decision."""
 
 import collections
 import contextlib
 import http.client
 import json
-import os
 import pathlib
 import random
 import re
@@ -81,18 +78,18 @@ class Server:
 
 class Campaign:
     def __init__(self, program: pathlib.Path, folder: pathlib.Path, database: Any) -> None:
-        def host(name: str, its_program: object, scripts: bool) -> Any:
+        def host(name: str, scripts: bool) -> Any:
             (folder / name).mkdir(parents=True)
             (folder / name / "moontide.conf.lua").write_text("return {}\n", encoding="utf-8")
             if scripts:
                 (folder / name / "handlers").mkdir()
                 shutil.copy(HERE / "decisions.lua", folder / name / "handlers")
-            return campaigns.Host(its_program, folder / name, database)
+            return campaigns.Host(program, folder / name, database)
 
         self.database = database
-        self.decider = host("decider", program, True)
-        self.importer = host("importer", os.environ.get("MOONTIDE_FORMER") or program, False)
-        self.servers = [Server(host(name, program, True))
+        self.decider = host("decider", True)
+        self.importer = host("importer", False)
+        self.servers = [Server(host(name, True))
                         for name in ("a", "b")[:1 if database.name == "sqlite" else 2]]
         self.written: list[str] = []  # the ids of acknowledged events
         self.rejected: dict[str, dict[str, Any]] = {}

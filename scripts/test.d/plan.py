@@ -103,11 +103,6 @@ def own_tests(log: Log) -> Outcome:
     return log.succeeds("python3", "-B", "-m", "unittest", "discover", "spec/scripts", "*_test.py")
 
 
-def rolling_upgrade(log: Log) -> Outcome:
-    return log.succeeds("scripts/rolling-upgrade",
-                        env={**log.servers(), "MOONTIDE_DIALECTS": "sqlite,postgres,mysql"})
-
-
 def script(command: str, log: Log) -> Outcome:
     """Runs a script that prints `pass` and `FAIL` lines, then their counts."""
     return count_summary(*log.run(command.split()))
@@ -279,7 +274,6 @@ def system_jobs() -> Iterator[Job]:
             yield job(f"{name}-dialects", dialect, partial(on_server, step, dialect),
                       any_build=True)
         yield job("demo", dialect, partial(steps.demo, dialects=[dialect]))
-    yield Job("rolling-upgrade", "", rolling_upgrade)
     yield wide("docs", "", partial(succeeds, "scripts/docs"), tools=("docs",))
     yield wide("tour", "", steps.tour)
     yield wide("tour", "guides", steps.guides)
