@@ -241,4 +241,4 @@ install(DIRECTORY examples/ DESTINATION ${CMAKE_INSTALL_DATADIR}/moontide/exampl
 configure_file(scripts/systemd/install.cmake.in ${GENERATED}/install_unit.cmake @ONLY)
 install(SCRIPT ${GENERATED}/install_unit.cmake)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(FILES README.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} OPTIONAL)
+install(FILES README.md CHANGELOG.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} OPTIONAL)
