@@ -5,6 +5,8 @@
 #include "sql_statements.h"
 #include "store/schema/fill.h"
 
+#define SHOWN_MAX (DIAG_MESSAGE_SIZE - 400)
+
 static const struct {
     unsigned right;
     const char *verb;
@@ -205,12 +207,20 @@ enum status rights_check(struct db *db, const struct rights_wanted *wanted,
 {
     struct buffer grants = BUFFER_EMPTY;
     enum status status = rights_grants(db, NULL, wanted, count, &grants, diag);
+    size_t shown = grants.len;
 
+    /* A long list is cut between two statements. */
+    while (shown > SHOWN_MAX || (shown > 0 && grants.data[shown - 1] != ';'))
+        shown--;
     if (status == STATUS_OK && grants.len > 0)
-        status = diag_set(diag, STATUS_REFUSED,
-                          "the database user lacks privileges; connect as "
-                          "another user, or run: %s",
-                          grants.data);
+        status = diag_set(
+            diag, STATUS_REFUSED,
+            "the database user lacks privileges; connect as "
+            "another user, or run: %.*s%s",
+            (int)shown, grants.data,
+            shown < grants.len
+                ? " -- `moontide plan --role ROLE` prints the rest"
+                : "");
     buffer_free(&grants);
     return status;
 }
