@@ -60,7 +60,6 @@ struct application {
     bool reads_state;        /* MOONTIDE_STATE is readable */
     bool tables_surveyed;    /* see optional_tables_survey */
     bool has_failure_traces; /* their optional table is usable */
-    bool has_saga_rounds;    /* likewise */
     struct job_routes_access job_routes;
     bool has_job_details; /* see struct typed_env */
     /** Set by the testing kit and `dev`: replaces every destination. */

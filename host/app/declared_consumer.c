@@ -163,7 +163,6 @@ static struct applier make_applier(struct declared_consumer *declared,
             .effects = effects,
             .time_limit = settings->limit_time_us,
             .log = &app->log,
-            .keeps_rounds = &app->has_saga_rounds,
         });
         return saga_applier(declared->saga);
     }

@@ -277,3 +277,16 @@ bool json_decode_int64(struct json_value v, int64_t *out)
     *out = value;
     return true;
 }
+
+int64_t json_integer_member(struct text t, const char *name)
+{
+    struct json_value value;
+    int64_t number;
+
+    return json_check(t, NULL, NULL) == STATUS_OK &&
+                   json_find(json_first(t), text_of(name), &value) &&
+                   value.kind == JSON_NUMBER &&
+                   json_decode_int64(value, &number)
+               ? number
+               : 0;
+}

@@ -87,6 +87,10 @@ void json_decode_string(struct json_value v, struct buffer *out) NONNULL(2);
  * any other value. */
 bool json_decode_int64(struct json_value v, int64_t *out) NONNULL(2);
 
+/** The integer `name` in an object, whose text need not be checked. Returns 0
+ * if there is none. */
+int64_t json_integer_member(struct text t, const char *name) NONNULL(2);
+
 /** Appends `t` (any valid UTF-8) as a JSON string with quotes. */
 void json_write_string(struct buffer *out, struct text t) NONNULL(1);
 /** Appends `"key":` (preceded by a comma unless *first; clears *first). */

@@ -127,7 +127,6 @@ end
 local function swept(done, outcome)
   return function(out, result)
     for _, refusal in ipairs(result.refusals) do out.write("refused: " .. out.safe(refusal.reason) .. "\n", true) end
-    if result.warning then out.write("warning: " .. out.safe(result.warning) .. "\n", true) end
     if not out:dry_run(result, columns_of(result.rows or {}), "saga", done) then
       out:say("%s %s", out:count(result.changed, "saga"), result.changed > 0 and outcome:format(done) or done)
     end

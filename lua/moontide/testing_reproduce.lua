@@ -46,6 +46,36 @@ local function restore(host, rows)
   end
 end
 
+---@param row table a row of SAGA_STEPS whose failure_reason may hold flags
+local function read_old_step(row)
+  local reason, late = (row.failure_reason or ""):gsub("^%[operator: [^%]]*%] ?", ""):gsub("; declined later$", "")
+  row.declined_late = late
+  row.cancel_requested = row.state == "SENT" and reason == "cancellation requested" and 1 or 0
+  if row.state == "SKIPPED" and row.sends + row.compensation_sends > 0 then row.state = "REPLACED" end
+  row.failure_reason = reason ~= "" and row.cancel_requested == 0 and reason or nil
+end
+
+-- No migration reaches a spec that 0.7.0 or an earlier release has exported.
+---@param exported table[]
+---@return table[] tables
+local function current_tables(exported)
+  local tables, revisions = {}, {}
+  for _, rows in ipairs(exported) do
+    if rows.name:upper():find "SAGA_REVISIONS$" then
+      for _, row in ipairs(rows) do revisions[row.instance_id] = row.revision end
+    else
+      tables[#tables + 1] = rows
+    end
+  end
+  for _, rows in ipairs(tables) do
+    for _, row in ipairs(rows) do
+      if row.state_json then row.revision = row.revision or revisions[row.id] end
+      if rows.name:upper():find "SAGA_STEPS$" and row.command_id and not row.declined_late then read_old_step(row) end
+    end
+  end
+  return tables
+end
+
 ---@param host table
 ---@param letter table
 ---@return string? failure
@@ -55,7 +85,7 @@ return function(host, letter)
   elseif host.database == os.getenv "DATABASE_URL" and host.database ~= "sqlite::memory:" then
     error("reproduce replaces rows, so it does not run in DATABASE_URL itself; set test = { scratch = true }", 0)
   end
-  local tables = letter.tables or {}
+  local tables = current_tables(letter.tables or {})
   for index = #tables, 1, -1 do
     if tables[index].create then host:query(tables[index].create) end
     host.core:clear(tables[index].name)

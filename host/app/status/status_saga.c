@@ -220,20 +220,15 @@ static enum status read_unresolved(struct application *app, struct reading *own,
                                    struct diag *diag)
 {
     struct status_report *report = own->report;
-    const struct names *names = &app->settings->names;
-    bool readable;
-    enum status status = saga_problems_readable(app->db, names, &readable,
-                                                diag);
+    enum status status = db_rows_each(app->db, SQL(STATUS_SAGA_PROBLEMS),
+                                      take_unresolved, own, diag);
 
-    if (status == STATUS_OK && readable)
-        status = db_rows_each(app->db, SQL(STATUS_SAGA_PROBLEMS),
-                              take_unresolved, own, diag);
     for (size_t i = 0; status == STATUS_OK && i < report->nunresolved; i++) {
         struct status_unresolved *u = &report->unresolved[i];
         const struct saga_filter filter = {.type = u->type,
                                            .saga_id = u->example,
                                            .uncounted = true,
-                                           .names = names};
+                                           .with_problems = true};
         struct saga_list list;
 
         status = saga_list_read(app->db, &filter, 1, &report->arena, &list,

@@ -7,7 +7,7 @@
 #include "front/kit/core_module.h"
 #include "front/kit/test_host.h"
 #include "model/effect/listener.h"
-#include "model/saga/saga_revision.h"
+#include "model/saga/saga_instance.h"
 #include "script/value/value.h"
 
 #include <lauxlib.h>
@@ -117,8 +117,6 @@ static enum status put_state(struct application *app, const char *type,
     if (status == STATUS_OK)
         status = (row.stored ? saga_instances_update : saga_instances_insert)(
             &instances, app->db, rows, 1, -1, arena, diag);
-    if (status == STATUS_OK)
-        status = saga_revisions_save(app->db, names, rows, 1, -1, arena, diag);
     return db_end(app->db, status, diag);
 }
 

@@ -50,8 +50,6 @@ static enum status check_steps(struct saga_batch *b, struct db *db,
             d->file, d->line, d->name);
     b->has_suspended = steps.suspended.len > 0;
     saga_declared_free(&steps);
-    if (status == STATUS_OK && d->nsteps > 1)
-        status = saga_batch_open_state(b, diag);
     return status == STATUS_OK ? saga_moved_read(&b->moved, &b->state, d, diag)
                                : status;
 }
@@ -61,8 +59,7 @@ static enum status saga_fits(void *self, struct db *db, bool unowned,
 {
     struct saga *s = self;
     enum status status = saga_table_check(db, s->batch.options.names,
-                                          declaration_of(s)->name,
-                                          &s->batch.revised, diag);
+                                          declaration_of(s)->name, diag);
 
     if (status == STATUS_OK)
         status = saga_association_store_check(db, declaration_of(s), diag);
@@ -83,16 +80,12 @@ static enum status load_suspended(struct saga_batch *b,
 {
     const struct declaration *d = b->options.declaration;
     size_t i = 0;
-    enum status status;
 
     b->suspended_deadlines = NULL;
     while (i < count && !lacks_handler(d, units[i].deadline))
         i++;
     if (i == count)
         return STATUS_OK;
-    status = saga_batch_open_state(b, diag);
-    if (status != STATUS_OK)
-        return status;
     return state_table_get(&b->state, MANIFEST_KIND, d->name,
                            SAGA_DECLARED_DEADLINES, &b->arena,
                            &b->suspended_deadlines, diag);

@@ -20,7 +20,7 @@ void saga_batch_init(struct saga_batch *batch,
 {
     *batch = (struct saga_batch){
         .options = *options,
-        .revised = options->declaration->state_revision > 0};
+        .state = state_table_of(options->db, options->names)};
     saga_instances_init(&batch->instances, options->declaration->name,
                         options->names);
     saga_step_store_init(&batch->steps, options->declaration->name,
@@ -61,18 +61,6 @@ static struct text state_of(void *arg, const struct unit *unit)
 
     return slot != MAP_ABSENT && b->slots[slot].present ? b->slots[slot].state
                                                         : TEXT_NONE;
-}
-
-enum status saga_batch_open_state(struct saga_batch *b, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    if (b->state.db == NULL)
-        status = state_table_open(&b->state, b->options.db, b->options.names,
-                                  diag);
-    if (status != STATUS_OK)
-        b->state.db = NULL;
-    return status;
 }
 
 void saga_batch_begin(struct saga_batch *b, const struct unit *units,
@@ -163,9 +151,6 @@ enum status saga_batch_load(struct saga_batch *b, struct db *db,
         rows[i] = b->slots[i].row;
     status = saga_instances_load(&b->instances, db, rows, b->nslots, &b->arena,
                                  diag);
-    if (status == STATUS_OK && b->revised)
-        status = saga_revisions_load(db, b->options.names, rows, b->nslots,
-                                     &b->arena, diag);
     for (size_t i = 0; status == STATUS_OK && i < b->nslots; i++) {
         struct saga_slot *slot = &b->slots[i];
 
@@ -212,7 +197,8 @@ void saga_batch_begin_instance(struct saga_batch *b, size_t slot)
     const struct uuid id = uuid_v7(b->options.ids, clock_now(b->options.clock));
 
     /* The 32 bits of a mark repeat among the many instances of one saga id. A
-     * first instance keeps them, so that 0.5.0 derives the same ids. */
+     * first instance keeps them, because receivers hold ids that derive from
+     * them. */
     s->row.id = s->restarts > 0 ? cause_widen(id, &cause)
                                 : cause_mark(id, &context, cause_bits(&cause));
     s->row.version = saga_instance_version(&s->row.id);
@@ -396,7 +382,7 @@ enum status saga_batch_run(struct saga_batch *b, struct db *db, size_t unit,
 
 static enum status save(struct saga_batch *b, struct db *db, struct diag *diag)
 {
-    enum { NEW, STORED, REVISED, LISTS };
+    enum { NEW, STORED, LISTS };
     const struct saga_instance **rows[LISTS];
     size_t counts[LISTS] = {0};
     int64_t now = 0;
@@ -412,8 +398,6 @@ static enum status save(struct saga_batch *b, struct db *db, struct diag *diag)
         if (!slot->dirty)
             continue;
         row->state = slot->state;
-        if (row->revision != slot->revision)
-            rows[REVISED][counts[REVISED]++] = row;
         row->revision = slot->revision;
         if (slot->completed && !row->completed) {
             /* use the database's clock, because retention may run on another
@@ -431,9 +415,6 @@ static enum status save(struct saga_batch *b, struct db *db, struct diag *diag)
     if (status == STATUS_OK)
         status = saga_instances_insert(&b->instances, db, rows[NEW],
                                        counts[NEW], TAG_OWN, &b->arena, diag);
-    if (status == STATUS_OK)
-        status = saga_revisions_save(db, b->options.names, rows[REVISED],
-                                     counts[REVISED], TAG_OWN, &b->arena, diag);
     return status;
 }
 

@@ -35,9 +35,8 @@ struct saga_batch_options {
     const struct topics *topics;
     int partitions; /* 0: a UUID finds only its exact saga */
     struct effects_options effects;
-    int64_t time_limit;       /* microseconds that queued statements may take */
-    const struct log *log;    /* for conditions that need an operator */
-    const bool *keeps_rounds; /* MOONTIDE_SAGA_ROUNDS is usable; may be NULL */
+    int64_t time_limit;    /* microseconds that queued statements may take */
+    const struct log *log; /* for conditions that need an operator */
 };
 
 /** One saga of the transaction. Its index in the list is its slot number. */
@@ -67,10 +66,9 @@ struct saga_batch {
     struct effects *effects;
     struct saga_deadlines *deadlines;
     struct handler_sql *sql;
-    struct state_table state; /* see saga_batch_open_state */
-    bool has_suspended;       /* some sagas await a suspended step */
+    struct state_table state;
+    bool has_suspended; /* some sagas await a suspended step */
     struct saga_moved moved;
-    bool revised; /* states may have a revision above 0 */
 
     /* the current transaction */
     struct arena arena;
@@ -91,10 +89,6 @@ struct saga_batch {
 void saga_batch_init(struct saga_batch *batch,
                      const struct saga_batch_options *options);
 void saga_batch_free(struct saga_batch *batch);
-
-/** Opens batch->state, unless it is open. */
-enum status saga_batch_open_state(struct saga_batch *batch,
-                                  struct diag *diag) MUST_CHECK;
 
 /** The units are borrowed until the batch ends. */
 void saga_batch_begin(struct saga_batch *batch, const struct unit *units,

@@ -154,7 +154,7 @@ static void judge(struct saga_declared *s, const struct saga_need *need,
 enum status saga_declared_inspect(struct saga_declared *s, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
+    const struct state_table state = state_table_of(s->db, s->names);
     struct saga_need *needs;
     size_t count;
     enum status status;
@@ -163,8 +163,6 @@ enum status saga_declared_inspect(struct saga_declared *s, struct diag *diag)
         return STATUS_OK;
     status = saga_declared_needs(s->db, s->declaration, &arena, &needs, &count,
                                  diag);
-    if (status == STATUS_OK && count > 0)
-        status = state_table_open(&state, s->db, s->names, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const char *entry;
 
@@ -183,13 +181,12 @@ enum status saga_declared_deployed(const struct saga_declared *s,
                                    struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
+    const struct state_table state = state_table_of(s->db, s->names);
     const char *version = NULL;
-    enum status status = state_table_open(&state, s->db, s->names, diag);
+    const enum status status = state_table_get(
+        &state, MANIFEST_KIND, s->declaration->name, MANIFEST_VERSION, &arena,
+        &version, diag);
 
-    if (status == STATUS_OK)
-        status = state_table_get(&state, MANIFEST_KIND, s->declaration->name,
-                                 MANIFEST_VERSION, &arena, &version, diag);
     deployed->is_own = version != NULL &&
                        strcmp(version, s->declaration->version) == 0;
     deployed->is_other = version != NULL && !deployed->is_own;

@@ -6,7 +6,6 @@
 #include "model/saga/saga_step_store.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
-#include "store/schema/schema.h"
 
 #include <string.h>
 
@@ -41,30 +40,10 @@ static enum status delete_deadlines(struct db *db,
     return status;
 }
 
-/* An application that does not use an optional table needs no privilege on it.
- * A row that outlives its saga is never used. */
-static enum status delete_optional(struct db *db, const struct names *names,
-                                   enum table_id table, enum sql_statement sql,
-                                   const struct db_value *instances,
-                                   struct diag *diag)
-{
-    bool exists = false;
-    enum status status = schema_has_table(db, names, table, &exists, diag);
-
-    if (status == STATUS_OK && exists)
-        status = db_savepoint(db, diag);
-    if (status != STATUS_OK || !exists)
-        return status;
-    status = db_execute(db, DB_BIND_N(sql, instances, 1), NULL, diag);
-    if (status == STATUS_PERMANENT)
-        return db_rollback_to(db, diag);
-    return status == STATUS_OK ? db_release(db, diag) : status;
-}
-
 /* Deletes the rows that refer to the instances by id. */
-static enum status delete_parts(struct db *db, const struct names *names,
-                                const struct saga_deleted *rows, size_t count,
-                                struct arena *arena, struct diag *diag)
+static enum status delete_parts(struct db *db, const struct saga_deleted *rows,
+                                size_t count, struct arena *arena,
+                                struct diag *diag)
 {
     struct text *ids = arena_alloc(arena, count * sizeof(*ids));
     struct db_value instances;
@@ -78,18 +57,14 @@ static enum status delete_parts(struct db *db, const struct names *names,
         ids[i] = arena_copy(arena, text_of(id));
     }
     instances = db_texts(ids, count);
-    status = delete_optional(db, names, TABLE_SAGA_ASSOCIATIONS,
-                             SQL_SAGA_ASSOCIATIONS_DELETE, &instances, diag);
-    if (status == STATUS_OK)
-        status = delete_optional(db, names, TABLE_SAGA_REVISIONS,
-                                 SQL_SAGA_REVISIONS_DELETE, &instances, diag);
+    status = db_execute(db, SQL(SAGA_ASSOCIATIONS_DELETE, instances), NULL,
+                        diag);
     if (status == STATUS_OK)
         status = db_execute(db, SQL(SAGA_STEPS_DELETE, instances), &steps,
                             diag);
     if (status != STATUS_OK || steps == 0)
         return status;
-    return delete_optional(db, names, TABLE_SAGA_ROUNDS, SQL_SAGA_ROUNDS_DELETE,
-                           &instances, diag);
+    return db_execute(db, SQL(SAGA_ROUNDS_DELETE, instances), NULL, diag);
 }
 
 static enum status delete_instances(struct db *db, const char *name,
@@ -115,15 +90,14 @@ static enum status delete_instances(struct db *db, const char *name,
     return status == STATUS_OK ? db_flush(db, NULL, diag) : status;
 }
 
-enum status saga_delete_rows(struct db *db, const struct names *names,
-                             const char *table, const struct saga_deleted *rows,
-                             size_t count, struct arena *arena,
-                             struct diag *diag)
+enum status saga_delete_rows(struct db *db, const char *table,
+                             const struct saga_deleted *rows, size_t count,
+                             struct arena *arena, struct diag *diag)
 {
     enum status status = delete_deadlines(db, rows, count, arena, diag);
 
     if (status == STATUS_OK)
-        status = delete_parts(db, names, rows, count, arena, diag);
+        status = delete_parts(db, rows, count, arena, diag);
     if (status == STATUS_OK)
         status = delete_instances(db, table, rows, count, arena, diag);
     return status;
@@ -179,13 +153,9 @@ static enum status check_resolved(const struct operate_env *env,
 {
     struct saga_problems problems = {.count = 0};
     const struct saga_problem *open;
-    bool readable;
-    enum status status = saga_problems_readable(env->db, env->names, &readable,
-                                                diag);
+    const enum status status = saga_problems_read(env->db, instance, 1, arena,
+                                                  &problems, diag);
 
-    if (status == STATUS_OK && readable)
-        status = saga_problems_read(env->db, instance, 1, arena, &problems,
-                                    diag);
     open = saga_problems_open(&problems);
     if (status != STATUS_OK || open == NULL)
         return status;
@@ -257,7 +227,7 @@ static enum status delete_one(const struct operate_env *env,
                                          diag);
     if (status != STATUS_OK || env->selection.dry_run)
         return status;
-    status = saga_delete_rows(env->db, names,
+    status = saga_delete_rows(env->db,
                               names_saga_table(names, found.row.saga_type),
                               &found.row, 1, arena, diag);
     return status == STATUS_OK ? db_commit(env->db, NULL, diag) : status;

@@ -24,10 +24,9 @@ struct saga_deleted {
  * Deletes one or more locked rows in the caller's transaction. CONFLICT if a
  * row has changed since it was read.
  */
-enum status saga_delete_rows(struct db *db, const struct names *names,
-                             const char *table, const struct saga_deleted *rows,
-                             size_t count, struct arena *arena,
-                             struct diag *diag) MUST_CHECK;
+enum status saga_delete_rows(struct db *db, const char *table,
+                             const struct saga_deleted *rows, size_t count,
+                             struct arena *arena, struct diag *diag) MUST_CHECK;
 
 /** The result of deleting one saga. */
 struct saga_deletion {

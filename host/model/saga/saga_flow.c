@@ -108,7 +108,7 @@ static enum status send(struct flow *f, const struct saga_steps_send *send,
         f->origin = TEXT_LITERAL("");
     f->order.event_lost = false;
     /* Keep the message for a resend. That of a call is kept in its round, where
-     * a host of 0.6.0 cannot publish it. */
+     * its job reads it. */
     if (saga_steps_message(f->steps, send)->listener.data != NULL)
         row->message = TEXT_NONE;
     else if (row->deadline_at != 0)
@@ -364,8 +364,7 @@ static enum status adopt_event(struct flow *f, struct failure *failure)
     return status;
 }
 
-/* The outbox knows the event too, in case the deadline was deleted or set again
- * by a host of 0.5.0. */
+/* The outbox knows the event too, in case the deadline was deleted. */
 static enum status recall_event(struct flow *f,
                                 const struct saga_fresh_former *former,
                                 struct event_page *page,

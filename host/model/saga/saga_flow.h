@@ -14,8 +14,7 @@
 #define SAGA_FLOW_DEADLINE DEADLINE_OF_HOST "step"
 
 /* Deadlines that hold an operator's order. Under the name above, a reply would
- * replace the order, and a host of 0.5.0 would take it for a timeout. Under
- * these names, that host finds no handler and changes nothing. */
+ * replace the order. */
 #define SAGA_FLOW_CANCEL DEADLINE_OF_HOST "cancel"
 /* A fresh retry, or a confirmation of a call or with a payload. */
 #define SAGA_FLOW_REPAIR DEADLINE_OF_HOST "repair"

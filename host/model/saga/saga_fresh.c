@@ -74,8 +74,7 @@ enum status saga_fresh_note_spare(struct db *db, struct saga_steps *steps,
     struct saga_fresh_former former;
     enum status status;
 
-    if (!steps->keeps_rounds || row == NULL || row->round == 1 ||
-        row->has_compensation_id)
+    if (row == NULL || row->round == 1 || row->has_compensation_id)
         return STATUS_OK;
     status = saga_fresh_inspect(db, steps, &former, diag);
     if (status == STATUS_OK && former.in_outbox && former.may_have_run)

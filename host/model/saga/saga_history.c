@@ -20,8 +20,6 @@ static struct saga_steps *make_steps(struct saga_batch *b,
             &slot->row, &b->options.effects.typed.installation->id),
         .has_suspended = b->has_suspended,
         .arena = &b->arena,
-        .keeps_rounds = b->options.keeps_rounds != NULL &&
-                        *b->options.keeps_rounds,
     };
     if (d->restarts) {
         struct uuid *lineage = arena_alloc(&b->arena, sizeof(*lineage));
@@ -58,7 +56,7 @@ struct saga_steps *saga_history_copy(struct saga_batch *b,
  * command, or if an earlier version of it has made a call. */
 static bool may_have_rounds(const struct saga_steps *steps)
 {
-    for (size_t i = 0; steps->keeps_rounds && i < steps->nrows; i++) {
+    for (size_t i = 0; i < steps->nrows; i++) {
         const struct saga_step_row *row = &steps->rows[i];
 
         if (row->state == SAGA_STEP_REPLACED ||
@@ -76,8 +74,7 @@ static enum status load_rare_rounds(struct saga_batch *b, struct db *db,
     enum status status;
 
     for (size_t i = 0; i < count; i++)
-        if (may_have_rounds(owners[i].steps) ||
-            (b->is_woken && owners[i].steps->keeps_rounds))
+        if (b->is_woken || may_have_rounds(owners[i].steps))
             owners[reading.count++] = owners[i];
     if (reading.count == 0)
         return STATUS_OK;

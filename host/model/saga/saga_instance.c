@@ -4,26 +4,32 @@
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
-enum { INSERT_COLUMNS = 6, UPDATE_COLUMNS = 4, COMPLETE_COLUMNS = 5 };
+enum { INSERT_COLUMNS = 7, UPDATE_COLUMNS = 5, COMPLETE_COLUMNS = 6 };
 
 static const struct db_column INSERT[INSERT_COLUMNS] = {
-    {"id", DB_UUID, DB_KEY},       {"saga_type", DB_TEXT, DB_SET},
-    {"saga_id", DB_TEXT, DB_SET},  {"state_json", DB_TEXT, DB_SET},
-    {"version", DB_INT64, DB_SET}, {"completed_at", DB_TIMESTAMP, DB_SET},
+    {"id", DB_UUID, DB_KEY},
+    {"saga_type", DB_TEXT, DB_SET},
+    {"saga_id", DB_TEXT, DB_SET},
+    {"state_json", DB_TEXT, DB_SET},
+    {"revision", DB_INT64, DB_SET},
+    {"version", DB_INT64, DB_SET},
+    {"completed_at", DB_TIMESTAMP, DB_SET},
 };
 
 static const struct db_column UPDATE[UPDATE_COLUMNS] = {
-    {"id", DB_UUID, DB_KEY},
-    {"state_json", DB_TEXT, DB_SET},
-    {"version", DB_INT64, DB_SET},
+    {"id", DB_UUID, DB_KEY},         {"state_json", DB_TEXT, DB_SET},
+    {"revision", DB_INT64, DB_SET},  {"version", DB_INT64, DB_SET},
     {"version", DB_INT64, DB_GUARD}, /* the version that was read */
 };
 
 /* Only a completing update writes completed_at, so that other updates do not
  * touch its index. */
 static const struct db_column COMPLETE[COMPLETE_COLUMNS] = {
-    {"id", DB_UUID, DB_KEY},         {"state_json", DB_TEXT, DB_SET},
-    {"version", DB_INT64, DB_SET},   {"completed_at", DB_TIMESTAMP, DB_SET},
+    {"id", DB_UUID, DB_KEY},
+    {"state_json", DB_TEXT, DB_SET},
+    {"revision", DB_INT64, DB_SET},
+    {"version", DB_INT64, DB_SET},
+    {"completed_at", DB_TIMESTAMP, DB_SET},
     {"version", DB_INT64, DB_GUARD},
 };
 
@@ -66,6 +72,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     item->completed = !db_is_null(row, 3);
     item->completed_at = item->completed ? db_get_timestamp(row, 3) : 0;
     item->state = arena_copy(load->arena, db_get_text(row, 4));
+    item->revision = (int)db_get_int64(row, 5);
     return STATUS_OK;
 }
 
@@ -138,6 +145,7 @@ enum status saga_instances_insert(const struct saga_instances *instances,
         *v++ = db_text_value(instances->saga_type);
         *v++ = db_text_value(rows[i]->saga_id);
         *v++ = db_text_value(rows[i]->state);
+        *v++ = db_integer(rows[i]->revision);
         *v++ = db_integer(rows[i]->version);
         *v++ = completed_at(rows[i]);
     }
@@ -152,6 +160,7 @@ put_update(struct db_value *v, const struct saga_instance *row, bool completes)
 {
     *v++ = db_uuid(row->id);
     *v++ = db_text_value(row->state);
+    *v++ = db_integer(row->revision);
     *v++ = db_integer(row->version + 1);
     if (completes)
         *v++ = completed_at(row);

@@ -20,7 +20,7 @@ struct saga_instance {
     struct uuid id;
     int64_t version;
     struct text state; /* JSON */
-    int revision;      /* of the state; see model/saga/saga_revision.h */
+    int revision;      /* of the state */
     bool completed;
     int64_t completed_at; /* time of completion, in microseconds */
     bool completes;       /* the next write completes it */

@@ -77,15 +77,14 @@ static int by_type_and_id(const void *a, const void *b)
                                other->instance.saga_id.data);
 }
 
-static enum status add_problems(struct db *db, const struct saga_filter *filter,
-                                struct arena *arena, struct saga_list *list,
-                                struct diag *diag)
+static enum status add_problems(struct db *db, struct arena *arena,
+                                struct saga_list *list, struct diag *diag)
 {
     struct uuid *ids = arena_alloc(arena, (list->count + 1) * sizeof(*ids));
     struct saga_problems all = {.count = 0};
     struct map by_id = {0};
     size_t count = 0;
-    bool readable = filter->unresolved, added;
+    bool added;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < list->count; i++) {
@@ -94,9 +93,7 @@ static enum status add_problems(struct db *db, const struct saga_filter *filter,
         ids[count] = list->items[i].instance.id;
         (void)map_put(&by_id, uuid_bytes(&ids[count++]), (int64_t)i, &added);
     }
-    if (count > 0 && !readable)
-        status = saga_problems_readable(db, filter->names, &readable, diag);
-    if (status == STATUS_OK && count > 0 && readable)
+    if (count > 0)
         status = saga_problems_read(db, ids, count, arena, &all, diag);
     for (size_t i = 0; i < all.count; i++) {
         const int64_t at = map_get(&by_id, uuid_bytes(&all.items[i].instance));
@@ -137,14 +134,12 @@ enum status saga_list_read(struct db *db, const struct saga_filter *filter,
     const enum sql_statement lists = filter->unresolved
                                          ? SQL_SAGAS_UNRESOLVED_LIST
                                          : SQL_SAGAS_LIST;
-    bool found, readable = true;
+    bool found;
     enum status status = STATUS_OK;
 
     *list = (struct saga_list){.count = 0};
-    if (filter->unresolved)
-        status = saga_problems_readable(db, filter->names, &readable, diag);
     for (const struct catalog *catalog = db_catalog(db);
-         status == STATUS_OK && readable && catalog != NULL;
+         status == STATUS_OK && catalog != NULL;
          catalog = catalog_next(catalog)) {
         int64_t total = 0;
 
@@ -164,8 +159,8 @@ enum status saga_list_read(struct db *db, const struct saga_filter *filter,
     list->more = list->count > limit;
     if (list->more)
         list->count = limit;
-    return status == STATUS_OK && filter->names != NULL
-               ? add_problems(db, filter, arena, list, diag)
+    return status == STATUS_OK && filter->with_problems
+               ? add_problems(db, arena, list, diag)
                : status;
 }
 

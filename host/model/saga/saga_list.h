@@ -15,12 +15,12 @@ struct saga_filter {
     const char *saga_id;    /* NULL: any */
     bool active, completed; /* if neither is set, all sagas match */
     bool stuck, overdue;    /* has a step in one of the chosen states */
-    bool unresolved;        /* has an open problem; needs `names` */
+    bool unresolved;        /* has an open problem */
     const char *outcome;    /* as in saga_listed; NULL: any */
     struct search search;   /* matches id and state; filters by start time */
     const char *after_type, *after_id; /* end of the previous page, or NULL */
     bool uncounted;                    /* the list needs no total */
-    const struct names *names;         /* NULL: the problems are not read */
+    bool with_problems;                /* their problems are read too */
 };
 
 /** A saga in a list. Its texts live in the caller's arena. The state of
@@ -43,8 +43,7 @@ struct saga_list {
     bool more;     /* another page follows */
 };
 
-/** Reads the first `limit` sagas, ordered by type and id. If the table of the
- * problems cannot be read, no saga has one. */
+/** Reads the first `limit` sagas, ordered by type and id. */
 enum status saga_list_read(struct db *db, const struct saga_filter *filter,
                            size_t limit, struct arena *arena,
                            struct saga_list *list,

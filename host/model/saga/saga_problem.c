@@ -2,8 +2,6 @@
 
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
-#include "store/schema/rights.h"
-#include "store/schema/schema.h"
 
 /* The last entry is for the problems of a later release. */
 static const struct wording {
@@ -39,18 +37,6 @@ const char *saga_problem_cause(const struct saga_problem *problem)
 const char *saga_problem_remedy(const struct saga_problem *problem)
 {
     return wording_of(problem)->remedy;
-}
-
-enum status saga_problems_readable(struct db *db, const struct names *names,
-                                   bool *readable, struct diag *diag)
-{
-    const enum status status = schema_has_table(db, names, TABLE_SAGA_ROUNDS,
-                                                readable, diag);
-
-    if (status != STATUS_OK || !*readable)
-        return status;
-    return rights_held(db, names->table[TABLE_SAGA_ROUNDS], RIGHT_SELECT,
-                       readable, diag);
 }
 
 struct reading {

@@ -26,13 +26,7 @@ struct saga_problems {
     size_t count;
 };
 
-/** Whether the table exists and may be read. A transaction may be open. */
-enum status saga_problems_readable(struct db *db, const struct names *names,
-                                   bool *readable,
-                                   struct diag *diag) MUST_CHECK;
-
-/** Reads the open and resolved problems of instances into `arena`. The table
- * must be readable. */
+/** Reads the open and resolved problems of instances into `arena`. */
 enum status saga_problems_read(struct db *db, const struct uuid *instances,
                                size_t count, struct arena *arena,
                                struct saga_problems *problems,

@@ -1,11 +1,11 @@
 #include "model/saga/saga_restart.h"
 
+#include "base/json.h"
 #include "model/saga/saga_delete.h"
 #include "model/saga/saga_round_store.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 
 /* The key is a partition, so only one worker writes a row. The value has the
  * count and the last position. */
@@ -97,23 +97,20 @@ static enum status delete_former(struct saga_batch *b, struct db *db,
         rows[count++] = (struct saga_deleted){
             s->former.id, type, s->row.saga_id, s->former.version};
         status = release_values(b, db, s, diag);
-        if (status == STATUS_OK && s->steps != NULL && s->steps->keeps_rounds)
+        if (status == STATUS_OK && s->steps != NULL)
             status = saga_round_store_pass(db, &s->former.id, &s->row.id, diag);
     }
     if (status != STATUS_OK || count == 0)
         return status;
-    return saga_delete_rows(db, b->options.names,
-                            names_saga_table(b->options.names, type), rows,
+    return saga_delete_rows(db, names_saga_table(b->options.names, type), rows,
                             count, &b->arena, diag);
 }
 
 static void add_stored(struct saga_ignored *sum, const char *value)
 {
-    char *rest;
-    int64_t position;
+    const int64_t position = json_integer_member(text_of(value), "position");
 
-    sum->count += strtoll(value, &rest, 10);
-    position = strtoll(rest, NULL, 10);
+    sum->count += json_integer_member(text_of(value), "count");
     sum->position = position > sum->position ? position : sum->position;
 }
 
@@ -121,18 +118,17 @@ static enum status count_partition(struct saga_batch *b, int partition,
                                    struct saga_ignored sum, struct diag *diag)
 {
     const char *type = b->options.declaration->name, *stored;
-    char key[16], value[48];
-    enum status status = saga_batch_open_state(b, diag);
+    char key[16], value[80];
+    enum status status;
 
-    if (status != STATUS_OK || !b->state.writable)
-        return status;
     snprintf(key, sizeof(key), "%d", partition);
     status = state_table_get(&b->state, KIND, type, key, &b->arena, &stored,
                              diag);
     if (status != STATUS_OK)
         return status;
     add_stored(&sum, stored != NULL ? stored : "");
-    snprintf(value, sizeof(value), "%" PRId64 " %" PRId64, sum.count,
+    snprintf(value, sizeof(value),
+             "{\"count\":%" PRId64 ",\"position\":%" PRId64 "}", sum.count,
              sum.position);
     return state_table_put(&b->state, KIND, type, key, value, diag);
 }

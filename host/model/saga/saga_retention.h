@@ -16,12 +16,4 @@ enum status saga_retention_delete(struct db *db, const struct names *names,
                                   int64_t before_us, size_t limit,
                                   size_t *count, struct diag *diag) MUST_CHECK;
 
-/** Deletes the rounds whose saga is gone, among the `limit` that follow the
- * instance *after. Version 0.6.0 leaves them. *after starts as zeros, and
- * returns there at the end of the table. Sets *more if the next page is likely
- * to have such rounds too. No transaction may be open. */
-enum status saga_retention_sweep(struct db *db, struct uuid *after,
-                                 size_t limit, bool *more,
-                                 struct diag *diag) MUST_CHECK;
-
 #endif

@@ -54,11 +54,9 @@ bool saga_round_may_have_run(const struct saga_steps *steps,
 void saga_round_mark_sent(struct saga_steps *steps,
                           const struct saga_step_row *row)
 {
-    struct saga_round *round;
+    struct saga_round *round = saga_round_put(steps, row->name,
+                                              &row->command_id);
 
-    if (!steps->keeps_rounds)
-        return;
-    round = saga_round_put(steps, row->name, &row->command_id);
     round->changed |= round->unanswered == 0;
     round->unanswered += round->unanswered == 0;
 }
@@ -66,11 +64,9 @@ void saga_round_mark_sent(struct saga_steps *steps,
 void saga_round_raise(struct saga_steps *steps, const struct saga_step_row *row,
                       enum saga_round_problem problem)
 {
-    struct saga_round *round;
+    struct saga_round *round = saga_round_put(steps, row->name,
+                                              &row->command_id);
 
-    if (!steps->keeps_rounds)
-        return;
-    round = saga_round_put(steps, row->name, &row->command_id);
     round->problem = problem;
     round->resolved = false;
     round->problem_changed = true;

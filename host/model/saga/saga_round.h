@@ -88,7 +88,7 @@ bool saga_round_may_have_run(const struct saga_steps *steps,
 void saga_round_mark_sent(struct saga_steps *steps,
                           const struct saga_step_row *row);
 
-/** Opens a problem of the row's command, if the table can be used. */
+/** Opens a problem of the row's command. */
 void saga_round_raise(struct saga_steps *steps, const struct saga_step_row *row,
                       enum saga_round_problem problem);
 /** Ends that problem, unless a person has resolved it. */

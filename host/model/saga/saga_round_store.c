@@ -31,7 +31,7 @@ const char *saga_round_store_outcome(enum saga_round_outcome outcome)
 
 /* --- reading -------------------------------------------------------------- */
 
-/* Returns 0 for NULL, and for a word of a later release. */
+/* Returns 0 for NULL, and for an unknown word. */
 static int index_of(struct db_rows *row, size_t column,
                     const char *const *words, size_t count)
 {
@@ -145,8 +145,8 @@ static const struct db_column PROBLEM_COLUMNS[] = {
     {"resolved_at", DB_TIMESTAMP, DB_SET}, {"note", DB_TEXT, DB_SET},
     {"step_name", DB_TEXT, DB_SET}};
 
-/* A new record or job may have a namesake, whose saga an earlier release has
- * deleted. A restart may have deleted the record of a problem. */
+/* A job outlives its saga, and a batch does not load every record, so either
+ * may exist already. A restart may have deleted the record of a problem. */
 static const struct {
     enum db_bulk what;
     enum table_id table;

@@ -22,7 +22,7 @@ const char *saga_round_store_outcome(enum saga_round_outcome outcome);
 struct saga_round_reading {
     const struct saga_step_owner *owners; /* distinct instances */
     size_t count;
-    bool with_jobs; /* the table of jobs exists, and is read too */
+    bool with_jobs; /* the jobs of the calls are read too */
     int64_t now;    /* with_jobs: deadline_clock, for the leases */
     struct arena *arena;
 };

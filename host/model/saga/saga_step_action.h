@@ -28,10 +28,13 @@ void saga_step_action_add(const struct saga_steps *steps,
                           struct saga_step_row *row,
                           enum saga_step_action_kind kind);
 
-/** Records an action as saga_step_action_add does, without changing the row
- * otherwise. */
-void saga_step_action_put(struct saga_step_row *row,
-                          struct saga_step_action action, struct arena *arena);
+/** Reads the column operator_json into the row. It skips damaged entries. */
+void saga_step_actions_load(struct saga_step_row *row, struct text json,
+                            struct arena *arena);
+
+/** The value of that column, or TEXT_NONE if the row has no action. */
+struct text saga_step_actions_json(const struct saga_step_row *row,
+                                   struct arena *arena);
 
 /** Logs the actions that are not stored yet. */
 void saga_step_action_log(const struct saga_steps *steps, const struct log *log,

@@ -8,27 +8,25 @@
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_fresh.h"
 #include "model/saga/saga_round_store.h"
-#include "model/saga/saga_step_reason.h"
 #include "model/saga/saga_step_store.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 static enum status read_all(struct db *db,
                             const struct saga_step_subject *subject,
-                            bool has_rounds, struct saga_steps *steps,
-                            struct diag *diag)
+                            struct saga_steps *steps, struct diag *diag)
 {
     const enum status status = saga_step_store_read(
         db, subject->saga_type, subject->saga_id, steps, diag);
 
-    return status == STATUS_OK && has_rounds && steps->nrows > 0
+    return status == STATUS_OK && steps->nrows > 0
                ? saga_round_store_read(db, steps, diag)
                : status;
 }
 
 enum status saga_step_operate_read(const struct operate_env *env,
                                    const struct saga_step_subject *subject,
-                                   bool has_rounds, struct arena *arena,
+                                   struct arena *arena,
                                    struct saga_steps *steps, struct diag *diag)
 {
     enum status status = db_begin_read(env->db, diag);
@@ -36,7 +34,7 @@ enum status saga_step_operate_read(const struct operate_env *env,
     *steps = (struct saga_steps){.arena = arena};
     if (status != STATUS_OK)
         return status;
-    status = read_all(env->db, subject, has_rounds, steps, diag);
+    status = read_all(env->db, subject, steps, diag);
     db_rollback(env->db);
     return status;
 }
@@ -89,8 +87,7 @@ static enum status read_steps(struct order *o, struct diag *diag)
             o->env->db, DB_BIND_ALL(sql_of(o, SQL_SAGA_INSTANCE_TOUCH), params),
             NULL, diag);
     if (status == STATUS_OK)
-        status = read_all(o->env->db, subject, o->request->has_rounds,
-                          &o->steps, diag);
+        status = read_all(o->env->db, subject, &o->steps, diag);
     if (status != STATUS_OK)
         return status;
     if (o->steps.nrows == 0)
@@ -300,14 +297,6 @@ static enum status write_deadline(struct order *o, struct diag *diag)
     return refuse(o, "was deleted concurrently", diag);
 }
 
-static struct text marked_reason(const struct order *o)
-{
-    struct saga_step_row row = o->receipt->row;
-
-    row.cancel_requested = true;
-    return saga_step_reason_column(&row, o->steps.arena);
-}
-
 /* Every order replaces an earlier repair. A repeated cancellation is stored
  * again, which revives one that has failed. */
 static enum status store_order(struct order *o, struct diag *diag)
@@ -317,8 +306,6 @@ static enum status store_order(struct order *o, struct diag *diag)
     const struct db_value repair[] = {db_text_value(o->subject->saga_type),
                                       db_texts(&o->subject->saga_id, 1),
                                       db_texts(&name, 1)};
-    const struct db_value mark[] = {db_uuid(o->receipt->row.id),
-                                    db_text_value(marked_reason(o))};
     enum status status;
 
     if (cancels && saga_steps_course(&o->steps) == SAGA_STEPS_GIVEN_UP)
@@ -328,7 +315,7 @@ static enum status store_order(struct order *o, struct diag *diag)
                         NULL, diag);
     if (status == STATUS_OK && cancels)
         status = db_execute(o->env->db,
-                            DB_BIND_ALL(sql_of(o, SQL_SAGA_STEP_MARK), mark),
+                            SQL(SAGA_STEP_MARK, db_uuid(o->receipt->row.id)),
                             NULL, diag);
     if (status == STATUS_OK)
         status = write_deadline(o, diag);
@@ -376,38 +363,4 @@ enum status saga_step_operate(const struct operate_env *env,
     db_rollback(env->db);
     buffer_free(&o.metadata);
     return status;
-}
-
-/* --- after a rollback ----------------------------------------------------- */
-
-/* A part of the reason that releases before 0.6.0 store. */
-#define UNKNOWN_ORDER "has no handler for its deadline '" DEADLINE_OF_HOST
-
-enum status saga_step_operate_revive(const struct operate_env *env,
-                                     const char *saga_type, struct diag *diag)
-{
-    struct db_value params[14];
-    int64_t count = 0, now = 0;
-    bool found;
-    enum status status;
-
-    for (size_t i = 0; i < 9; i++)
-        params[i] = db_null();
-    params[1] = db_string(saga_type);
-    params[6] = db_string(UNKNOWN_ORDER);
-    /* Counting first spares the usual start a write lock. */
-    status = db_query_int64(env->db,
-                            DB_BIND_N(SQL_DEADLINES_COUNT_HOST, params, 9),
-                            &count, &found, diag);
-    if (status == STATUS_OK && count > 0)
-        status = deadline_clock(env->db, env->clock, &now, diag);
-    if (status != STATUS_OK || count == 0)
-        return status;
-    params[9] = db_timestamp(now);
-    params[10] = db_string("00000000-0000-0000-0000-000000000000");
-    params[11] = db_string("ffffffff-ffff-ffff-ffff-ffffffffffff");
-    params[12] = db_boolean(true);
-    params[13] = db_texts(NULL, 0);
-    return db_execute(env->db, DB_BIND_N(SQL_DEADLINES_RETRY, params, 14), NULL,
-                      diag);
 }

@@ -31,7 +31,6 @@ struct saga_step_request {
     bool force;          /* with `fresh`: the former one may be delivered */
     struct text payload; /* CONFIRM: the reply's payload, a JSON object */
     bool command, compensation; /* CONFIRM: which of them must be awaited */
-    bool has_rounds;            /* MOONTIDE_SAGA_ROUNDS can be read */
     /* The saga's declaration. If it is NULL, only the host can refuse a
      * cancellation after the pivot, and a local step needs `force`. */
     const struct declaration *declaration;
@@ -42,13 +41,11 @@ struct saga_step_receipt {
     bool unchanged; /* a cancellation is pending, or CANCEL is needless */
 };
 
-/**
- * Reads a saga's steps, if any, in its own transaction, and with `has_rounds`
- * their rounds. Rows live in `arena`.
- */
+/** Reads a saga's steps and rounds, if any, in its own transaction. Rows live
+ * in `arena`. */
 enum status saga_step_operate_read(const struct operate_env *env,
                                    const struct saga_step_subject *subject,
-                                   bool has_rounds, struct arena *arena,
+                                   struct arena *arena,
                                    struct saga_steps *steps,
                                    struct diag *diag) MUST_CHECK;
 
@@ -62,10 +59,5 @@ enum status saga_step_operate(const struct operate_env *env,
                               struct arena *arena,
                               struct saga_step_receipt *receipt,
                               struct diag *diag) MUST_CHECK;
-
-/** Makes the orders due again that an earlier release did not know. */
-enum status saga_step_operate_revive(const struct operate_env *env,
-                                     const char *saga_type,
-                                     struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,6 +1,7 @@
 #include "model/saga/saga_step_store.h"
 
 #include "model/saga/saga_declared.h"
+#include "model/saga/saga_step_action.h"
 #include "model/saga/saga_step_reason.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
@@ -21,6 +22,10 @@ enum {
     COLUMN_COMPENSATION_SENT_AT,
     COLUMN_COMPENSATED_AT,
     COLUMN_UPDATED_AT,
+    COLUMN_DECLINED_LATE,
+    COLUMN_CANCEL_REQUESTED,
+    COLUMN_REPLACED_BY,
+    COLUMN_OPERATOR,
     UPDATE_COLUMNS,
     COLUMN_INSTANCE = UPDATE_COLUMNS,
     COLUMN_SAGA_TYPE,
@@ -47,6 +52,10 @@ static const struct db_column columns[INSERT_COLUMNS] = {
                                      DB_SET},
     [COLUMN_COMPENSATED_AT] = {"compensated_at", DB_TIMESTAMP, DB_SET},
     [COLUMN_UPDATED_AT] = {"updated_at", DB_TIMESTAMP, DB_SET},
+    [COLUMN_DECLINED_LATE] = {"declined_late", DB_INT64, DB_SET},
+    [COLUMN_CANCEL_REQUESTED] = {"cancel_requested", DB_INT64, DB_SET},
+    [COLUMN_REPLACED_BY] = {"replaced_by", DB_INT64, DB_SET},
+    [COLUMN_OPERATOR] = {"operator_json", DB_TEXT, DB_SET},
     [COLUMN_INSTANCE] = {"instance_id", DB_UUID, DB_SET},
     [COLUMN_SAGA_TYPE] = {"saga_type", DB_TEXT, DB_SET},
     [COLUMN_SAGA_ID] = {"saga_id", DB_TEXT, DB_SET},
@@ -164,18 +173,19 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         .answered_at = time_or_none(row, 13),
         .compensation_sent_at = time_or_none(row, 14),
         .compensated_at = time_or_none(row, 15),
+        .declined_late = db_get_int64(row, 16) != 0,
+        .cancel_requested = db_get_int64(row, 17) != 0,
+        .replaced_by = db_is_null(row, 18) ? 0 : (int)db_get_int64(row, 18),
     };
     if (r->has_compensation_id)
         r->compensation_id = db_get_uuid(row, 6);
     if (owner->chain != NULL && r->deadline_at != 0)
-        *owner->chain = text_or_none(load, row, 16);
+        *owner->chain = text_or_none(load, row, 20);
     if (owner->chain == NULL)
-        steps->instance = db_get_uuid(row, 16);
+        steps->instance = db_get_uuid(row, 20);
     r->step = find_step(steps, r->name);
     known = saga_step_state_parse(state, &r->state);
-    if (r->state == SAGA_STEP_SKIPPED && r->sends + r->compensation_sends > 0)
-        r->state = SAGA_STEP_REPLACED;
-    saga_step_reason_load(r, load->arena);
+    saga_step_actions_load(r, db_get_text(row, 19), load->arena);
     return check_row(load, owner, r, state, known, diag);
 }
 
@@ -226,9 +236,7 @@ static void fill_changing(const struct saga_step_row *row, int64_t now_us,
                           struct arena *arena, struct db_value *v)
 {
     v[COLUMN_ID] = db_uuid(row->id);
-    /* A host of 0.5.0 stops at an unknown state, and ignores SKIPPED. */
-    v[COLUMN_STATE] = db_string(saga_step_state_word(
-        row->state == SAGA_STEP_REPLACED ? SAGA_STEP_SKIPPED : row->state));
+    v[COLUMN_STATE] = db_string(saga_step_state_word(row->state));
     v[COLUMN_COMPENSATION_ID] = row->has_compensation_id
                                     ? db_uuid(row->compensation_id)
                                     : db_null();
@@ -241,6 +249,11 @@ static void fill_changing(const struct saga_step_row *row, int64_t now_us,
     v[COLUMN_COMPENSATION_SENT_AT] = time_value(row->compensation_sent_at);
     v[COLUMN_COMPENSATED_AT] = time_value(row->compensated_at);
     v[COLUMN_UPDATED_AT] = db_timestamp(now_us);
+    v[COLUMN_DECLINED_LATE] = db_integer(row->declined_late);
+    v[COLUMN_CANCEL_REQUESTED] = db_integer(row->cancel_requested);
+    v[COLUMN_REPLACED_BY] = row->replaced_by > 0 ? db_integer(row->replaced_by)
+                                                 : db_null();
+    v[COLUMN_OPERATOR] = db_text_value(saga_step_actions_json(row, arena));
 }
 
 static void fill_made(const struct saga_step_store *store,

@@ -287,7 +287,7 @@ static bool obey_mark(struct saga_steps *steps, struct saga_steps_turn *turn,
 }
 
 /* Continues the awaited row in a new round, and returns that round. The old row
- * keeps its message id known, also to a host of 0.5.0. */
+ * keeps its message id known. */
 static struct saga_step_row *replace(struct saga_steps *steps,
                                      struct saga_steps_turn *turn,
                                      struct saga_step_row *row)
@@ -301,7 +301,7 @@ static struct saga_step_row *replace(struct saga_steps *steps,
     end_wait(turn, row, SAGA_STEP_REPLACED);
     row->replaced_by = next.round;
     row->reason = TEXT_NONE;
-    row->declined_late = false; /* 0.6.0 compares the whole reason */
+    row->declined_late = false; /* the new round carries it */
     return add_row(steps, &next);
 }
 

@@ -117,7 +117,6 @@ struct saga_steps {
     int64_t now;
     struct saga_step_row *rows; /* a step's rows are ordered by round */
     size_t nrows;
-    bool keeps_rounds;         /* MOONTIDE_SAGA_ROUNDS can be used */
     struct saga_round *rounds; /* model/saga/saga_round.h */
     size_t nrounds;
 };

@@ -3,8 +3,6 @@
 #include "engine/rows/checkpoint.h"
 #include "sql_statements.h"
 
-#define REMARK " (its states have revisions, which need Moontide 0.5.0)"
-
 struct placement {
     struct consumer_row row;
     char from[FINGERPRINT_MAX + 1];
@@ -33,31 +31,8 @@ enum status saga_table_catalogs(struct catalog *catalog, const char *dialect,
 struct text saga_table_of(const struct consumer_row *row,
                           const struct names *names)
 {
-    return row->has_fingerprint
-               ? (struct text){row->fingerprint, strcspn(row->fingerprint, " ")}
-               : text_of(names->table[TABLE_SAGA_INSTANCES]);
-}
-
-bool saga_table_is_revised(const struct consumer_row *row)
-{
-    return row->has_fingerprint && strchr(row->fingerprint, ' ') != NULL;
-}
-
-/* Fences other hosts if the table changes. */
-static enum status record(struct db *db, const struct names *names,
-                          const struct placement *p, bool revised,
-                          struct diag *diag)
-{
-    char text[TABLE_NAME_MAX + sizeof(REMARK)];
-    bool shared;
-
-    (void)stpcpy(stpcpy(text, p->to), revised ? REMARK : "");
-    shared = p->to == names->table[TABLE_SAGA_INSTANCES];
-    return db_execute(db,
-                      SQL(SAGA_TABLE_RECORD, db_string(p->row.id),
-                          shared && !revised ? db_null() : db_string(text),
-                          db_integer(p->differs)),
-                      NULL, diag);
+    return row->has_fingerprint ? text_of(row->fingerprint)
+                                : text_of(names->table[TABLE_SAGA_INSTANCES]);
 }
 
 static enum status locate(struct db *db, const struct names *names,
@@ -77,19 +52,13 @@ static enum status locate(struct db *db, const struct names *names,
 }
 
 enum status saga_table_check(struct db *db, const struct names *names,
-                             const char *saga_type, bool *revised,
-                             struct diag *diag)
+                             const char *saga_type, struct diag *diag)
 {
     struct placement p;
     enum status status = locate(db, names, saga_type, &p, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    if (!p.differs && *revised && !saga_table_is_revised(&p.row))
-        return record(db, names, &p, true, diag);
-    *revised |= saga_table_is_revised(&p.row);
     if (!p.differs)
-        return STATUS_OK;
+        return status;
     return diag_set(diag, STATUS_REFUSED,
                     "another host moved its instances from table %s to %s; "
                     "give all hosts the same schema.sagas and restart this one",
@@ -110,7 +79,7 @@ static enum status run_on(struct db *db, enum sql_statement statement,
     if (into != NULL)
         buffer_printf(&text,
                       "INSERT INTO %s (id, saga_type, saga_id, state_json, "
-                      "version, completed_at) ",
+                      "version, completed_at, revision) ",
                       into);
     status = catalog_fill(catalog_raw(db_dialect(db), statement), fill, &text,
                           diag);
@@ -128,6 +97,7 @@ static enum status move(struct db *db, const struct names *names,
                         const char *saga_type, const struct placement *p,
                         int64_t *moved, struct diag *diag)
 {
+    const bool shared = p->to == names->table[TABLE_SAGA_INSTANCES];
     enum status status = run_on(db, SQL_SAGA_TABLE_ROWS, p->from, p->to,
                                 saga_type, NULL, diag);
 
@@ -135,7 +105,10 @@ static enum status move(struct db *db, const struct names *names,
         status = run_on(db, SQL_SAGA_TABLE_CLEAR, p->from, NULL, saga_type,
                         moved, diag);
     if (status == STATUS_OK)
-        status = record(db, names, p, saga_table_is_revised(&p->row), diag);
+        status = db_execute(db,
+                            SQL(SAGA_TABLE_RECORD, db_string(p->row.id),
+                                shared ? db_null() : db_string(p->to)),
+                            NULL, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     if (status == STATUS_OK)

@@ -4,10 +4,6 @@
  * records the table in use; NULL means the shared table. A move raises the
  * consumer's epoch, which makes other hosts compare the recorded table with
  * their configuration.
- *
- * A remark follows the table's name once a host has run the saga with a
- * revision of its state. All scripts then read the revisions. Programs before
- * 0.5.0 take the remark for a part of the name, and do not run the saga.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_TABLE_H
 #define HOST_MODEL_SAGA_SAGA_TABLE_H
@@ -25,13 +21,9 @@ enum status saga_table_catalogs(struct catalog *catalog, const char *dialect,
 struct text saga_table_of(const struct consumer_row *row,
                           const struct names *names);
 
-/** Whether the saga's states may have a revision above 0. */
-bool saga_table_is_revised(const struct consumer_row *row);
-
-/** REFUSED if the instances are not in the configured table. If *revised is
- * set, it records that. Otherwise it sets *revised to the stored fact. */
+/** REFUSED if the instances are not in the configured table. */
 enum status saga_table_check(struct db *db, const struct names *names,
-                             const char *saga_type, bool *revised,
+                             const char *saga_type,
                              struct diag *diag) MUST_CHECK;
 
 /** Moves the instances of a registered saga to the configured table, in one

@@ -63,14 +63,6 @@ static enum status completed_sagas(struct cleanup_batch *b, struct diag *diag)
     return status;
 }
 
-static enum status orphaned_rounds(struct cleanup_batch *b, struct diag *diag)
-{
-    if (b->turn->state == NULL)
-        b->turn->state = mem_alloc(sizeof(struct uuid));
-    return saga_retention_sweep(b->app->db, b->turn->state, SIZE(CLEANUP_BATCH),
-                                &b->more, diag);
-}
-
 static enum status settled_problems(struct cleanup_batch *b, struct diag *diag)
 {
     return saga_problems_review(b->app->db, diag);
@@ -93,7 +85,6 @@ static const struct cleanup_kind KINDS[] = {
     {"command results", command_results, CLEANUP_SHARED, 60, true},
     {"stack traces", stack_traces, CLEANUP_SHARED, 3600, true},
     {"completed sagas", completed_sagas, CLEANUP_SHARED, 60, false},
-    {"saga rounds", orphaned_rounds, CLEANUP_SCRIPTS, 60, true},
     {"saga problems", settled_problems, CLEANUP_SCRIPTS, 60, false},
     {"late successes", late_watch_run, CLEANUP_SCRIPTS, 60, false},
 };

@@ -3,11 +3,11 @@
 #include "app/deploy/facts/late_success.h"
 #include "app/deploy/facts/progress.h"
 #include "base/backoff.h"
+#include "base/json.h"
 #include "engine/rows/owner.h"
 #include "model/saga/saga_problem.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 /* The name is a saga, and the key a step and source. The value has the last
  * position that was searched, and the last one from before the upgrade. */
@@ -58,11 +58,12 @@ static enum status store(const struct watch *w, struct late_step *step,
                          const char *key, int64_t position, int64_t upgrade,
                          struct diag *diag)
 {
-    char value[48];
+    char value[80];
     enum status status = db_begin(w->state.db, diag);
 
-    (void)snprintf(value, sizeof(value), "%lld %lld", (long long)position,
-                   (long long)upgrade);
+    (void)snprintf(value, sizeof(value),
+                   "{\"position\":%lld,\"raises_after\":%lld}",
+                   (long long)position, (long long)upgrade);
     if (status == STATUS_OK)
         status = raise_problems(step, diag);
     if (status == STATUS_OK)
@@ -79,7 +80,6 @@ static enum status watch_source(struct watch *w, struct late_step *step,
     struct buffer key = BUFFER_EMPTY;
     const char *stored = NULL;
     int64_t before = 0, upgrade = step->inherited ? LATE_RAISES_FUTURE : 0;
-    char *rest;
     enum status status = db_begin_read(w->state.db, diag);
 
     buffer_printf(&key, "%s %s", step->key, source->source);
@@ -87,8 +87,9 @@ static enum status watch_source(struct watch *w, struct late_step *step,
         status = state_table_get(&w->state, KIND, source->name, key.data,
                                  &w->arena, &stored, diag);
     if (stored != NULL) {
-        search.after = before = strtoll(stored, &rest, 10);
-        upgrade = strtoll(rest, NULL, 10);
+        search.after = before = json_integer_member(text_of(stored),
+                                                    "position");
+        upgrade = json_integer_member(text_of(stored), "raises_after");
     }
     search.raises_after = upgrade;
     /* Without an unconfirmed command, the first search skips the history. */

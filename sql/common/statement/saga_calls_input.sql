@@ -1,5 +1,4 @@
--- The input of the jobs of some calls. SAGA_STEPS must also await the call,
--- because a host of 0.6.0 ends a step without closing its round.
+-- The input of the jobs of some calls. No attempt starts unless its step awaits it.
 -- ?1 message ids
 -- Gives: message id, the timeout if the step awaits it, 1 if an attempt may start,
 -- message, metadata, the command that it undoes, instance id, saga type,

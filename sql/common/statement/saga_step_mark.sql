@@ -1,4 +1,3 @@
--- ?1 id  ?2 reason
-UPDATE ${saga_steps_table}
-   SET failure_reason = ?2::text
- WHERE id = ?1::text::uuid
+-- Marks the awaited step of a saga that an operator cancels.
+-- ?1 id
+UPDATE ${saga_steps_table} SET cancel_requested = 1 WHERE id = ?1::text::uuid

@@ -4,7 +4,8 @@
 SELECT 0, s.id, s.step_name, s.round, s.state, s.command_id,
        s.compensation_id, s.sends, s.compensation_sends, s.message_json,
        s.failure_reason, s.deadline_at, s.sent_at, s.answered_at,
-       s.compensation_sent_at, s.compensated_at, i.id
+       s.compensation_sent_at, s.compensated_at,
+       s.declined_late, s.cancel_requested, s.replaced_by, s.operator_json, i.id
   FROM ${saga_instances_table} i
   JOIN ${saga_steps_table} s ON s.instance_id = i.id
  WHERE i.saga_type = ?1 AND i.saga_id = ?2

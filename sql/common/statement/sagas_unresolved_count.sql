@@ -1,5 +1,5 @@
--- Like sagas_count, for the sagas that have an open problem. The table of the
--- problems is optional, so that statement cannot name it.
+-- Like sagas_count, for the sagas that have an open problem. As a statement of
+-- its own, it starts at the index of open problems and reads no other saga.
 SELECT count(*)
   FROM ${saga_instances_table} AS i
  WHERE i.id IN (SELECT r.instance_id FROM ${saga_rounds_table} AS r

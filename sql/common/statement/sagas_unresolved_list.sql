@@ -1,5 +1,5 @@
--- Like sagas_list, for the sagas that have an open problem. The table of the
--- problems is optional, so that statement cannot name it.
+-- Like sagas_list, for the sagas that have an open problem. As a statement of
+-- its own, it starts at the index of open problems and reads no other saga.
 SELECT i.id, i.saga_type, i.saga_id, i.version, i.completed_at,
        CASE WHEN i.completed_at IS NOT NULL THEN
          (SELECT CASE max(CASE WHEN o.state IN ('COMPENSATING', 'STUCK', 'COMPENSATED') THEN 2

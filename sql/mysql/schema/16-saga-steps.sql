@@ -8,6 +8,10 @@
 -- deadline_at is when the awaited answer, to the command or to its
 -- compensation, is overdue, NULL while none is awaited. message_json is the
 -- payload of what is awaited, to be sent again.
+--
+-- declined_late is 1 if a failure arrived that was no longer awaited, and
+-- cancel_requested while an operator's cancellation is pending. replaced_by is
+-- the round that continues a REPLACED one. operator_json lists what operators did.
 CREATE TABLE IF NOT EXISTS ${saga_steps_table} (
     id                   CHAR(36) CHARACTER SET ascii COLLATE ascii_bin NOT NULL PRIMARY KEY,
     instance_id          CHAR(36) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
@@ -29,6 +33,10 @@ CREATE TABLE IF NOT EXISTS ${saga_steps_table} (
     compensation_sent_at DATETIME(6),
     compensated_at       DATETIME(6),
     updated_at           DATETIME(6) NOT NULL,
+    declined_late        INT NOT NULL DEFAULT 0,
+    cancel_requested     INT NOT NULL DEFAULT 0,
+    replaced_by          INT,
+    operator_json        TEXT,
     CONSTRAINT uq_${saga_steps_table} UNIQUE (instance_id, step_name, round),
     INDEX idx_${saga_steps_table}_saga (saga_type, saga_id, step_no, round),
     INDEX idx_${saga_steps_table}_alarm (state, saga_type)

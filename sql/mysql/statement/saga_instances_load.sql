@@ -1,8 +1,8 @@
 -- Loads sagas by their ids.
 -- ?1 saga type  ?2 saga ids
 -- Gives: index of the id in the array (from 0), id, version, completed_at,
--- state.
-SELECT wanted.place - 1, s.id, s.version, s.completed_at, s.state_json
+-- state, revision.
+SELECT wanted.place - 1, s.id, s.version, s.completed_at, s.state_json, s.revision
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (
            place FOR ORDINALITY,
            id @text_column

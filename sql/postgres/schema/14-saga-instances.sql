@@ -7,6 +7,7 @@ CREATE TABLE IF NOT EXISTS ${saga_instances_table} (
     state_json   TEXT         NOT NULL,
     version      BIGINT       NOT NULL,
     completed_at TIMESTAMPTZ,
+    revision     BIGINT       NOT NULL DEFAULT 0,
     CONSTRAINT uq_${saga_instances_table} UNIQUE (saga_type, saga_id)
 );
 
@@ -14,3 +15,8 @@ CREATE TABLE IF NOT EXISTS ${saga_instances_table} (
 CREATE INDEX IF NOT EXISTS idx_${saga_instances_table}_completed_at
     ON ${saga_instances_table} (completed_at)
  WHERE completed_at IS NOT NULL;
+
+-- Lets a deployment find the states that are newer than its scripts.
+CREATE INDEX IF NOT EXISTS idx_${saga_instances_table}_revision
+    ON ${saga_instances_table} (revision)
+ WHERE revision > 0;

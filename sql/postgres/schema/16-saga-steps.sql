@@ -8,6 +8,10 @@
 -- deadline_at is when the awaited answer, to the command or to its
 -- compensation, is overdue, NULL while none is awaited. message_json is the
 -- payload of what is awaited, to be sent again.
+--
+-- declined_late is 1 if a failure arrived that was no longer awaited, and
+-- cancel_requested while an operator's cancellation is pending. replaced_by is
+-- the round that continues a REPLACED one. operator_json lists what operators did.
 CREATE TABLE IF NOT EXISTS ${saga_steps_table} (
     id                   UUID          NOT NULL PRIMARY KEY,
     instance_id          UUID          NOT NULL,
@@ -29,6 +33,10 @@ CREATE TABLE IF NOT EXISTS ${saga_steps_table} (
     compensation_sent_at TIMESTAMPTZ,
     compensated_at       TIMESTAMPTZ,
     updated_at           TIMESTAMPTZ   NOT NULL,
+    declined_late        INTEGER       NOT NULL DEFAULT 0,
+    cancel_requested     INTEGER       NOT NULL DEFAULT 0,
+    replaced_by          INTEGER,
+    operator_json        TEXT,
     CONSTRAINT uq_${saga_steps_table} UNIQUE (instance_id, step_name, round)
 );
 

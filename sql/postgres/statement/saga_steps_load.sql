@@ -7,6 +7,7 @@ SELECT wanted.n - 1, s.id, s.step_name, s.round, s.state, s.command_id,
        s.compensation_id, s.sends, s.compensation_sends, s.message_json,
        s.failure_reason, s.deadline_at, s.sent_at, s.answered_at,
        s.compensation_sent_at, s.compensated_at,
+       s.declined_late, s.cancel_requested, s.replaced_by, s.operator_json,
        CASE WHEN s.deadline_at IS NOT NULL THEN
          (SELECT d.metadata_json FROM ${saga_deadlines_table} AS d
            WHERE d.saga_type = s.saga_type AND d.saga_id = s.saga_id

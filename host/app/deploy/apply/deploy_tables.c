@@ -156,7 +156,6 @@ static enum status prepare_features(struct application *app,
     struct http_options *http = http_client_options(app->http);
     enum status status = feature_run(FEATURE_PREPARE_TABLES, app, script, diag);
 
-    app->has_saga_rounds = true;
     app->has_failure_traces = true;
     http->keeps_keys = http->reads_keys = true;
     if (status == STATUS_OK)

@@ -283,32 +283,20 @@ static enum status take_old(void *arg, struct db_rows *row, struct diag *diag)
 }
 
 /* A completed saga with steps still compensates a late success. */
-static enum status count_unreadable(struct application *app,
-                                    const struct declaration *d, bool revised,
-                                    struct old_states *old, struct diag *diag)
+static enum status count_states(struct application *app,
+                                const struct declaration *d,
+                                enum sql_statement beyond, int revision,
+                                struct old_states *old, struct diag *diag)
 {
-    const struct text type = text_of(d->name);
-    bool found;
-
-    if (revised)
-        return db_rows_each(
-            app->db,
-            DB_BIND(saga_table_sql(app->db, type, SQL_SAGA_REVISIONS_OUTSIDE),
-                    db_string(d->name), db_integer(d->state_oldest),
-                    db_integer(d->state_revision), db_integer(d->nsteps > 0)),
-            take_old, old, diag);
-    if (d->state_oldest == 0)
-        return STATUS_OK;
-    return db_query_int64(
+    return db_rows_each(
         app->db,
-        DB_BIND(saga_table_sql(app->db, type, SQL_SAGAS_COUNT),
-                db_string(d->name), db_null(),
-                d->nsteps > 0 ? db_null() : db_boolean(true), db_null(),
-                db_null(), db_null(), db_null(), db_null(), db_null()),
-        &old->count, &found, diag);
+        DB_BIND(saga_table_sql(app->db, text_of(d->name), beyond),
+                db_string(d->name), db_integer(revision),
+                db_integer(d->nsteps > 0)),
+        take_old, old, diag);
 }
 
-/* This reads all instances, which is too much for `status`. */
+/* This may read all instances, which is too much for `status`. */
 static enum status check_revisions(const struct saga_names *s,
                                    struct diag *diag)
 {
@@ -321,9 +309,12 @@ static enum status check_revisions(const struct saga_names *s,
                              ? STATUS_OK
                              : registry_read(app->db, &name, &row, diag);
 
-    if (status == STATUS_OK && row.exists)
-        status = count_unreadable(app, d, saga_table_is_revised(&row), &old,
-                                  diag);
+    if (status == STATUS_OK && row.exists && d->state_oldest > 0)
+        status = count_states(app, d, SQL_SAGA_REVISIONS_OLDER, d->state_oldest,
+                              &old, diag);
+    if (status == STATUS_OK && row.exists && old.count == 0)
+        status = count_states(app, d, SQL_SAGA_REVISIONS_NEWER,
+                              d->state_revision, &old, diag);
     if (old.count > 0 && old.lowest < d->state_oldest)
         plan_add(s->plan, CHANGE_STATE, s->name,
                  "%s cannot read the state of %" PRId64

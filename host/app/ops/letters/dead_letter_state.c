@@ -101,10 +101,6 @@ static enum status add_state(struct dead_letter_rows *s, struct diag *diag)
     for (size_t i = 0;
          status == STATUS_OK && d->kind == DECLARATION_SAGA && i < 3; i++)
         status = add_table(s, s->app->db, sagas[i], ROWS_OF_SAGA, diag);
-    if (status == STATUS_OK && d->state_revision > 0 && s->instance.len > 0)
-        status = dead_letter_rows_add(s, s->app->db,
-                                      names->table[TABLE_SAGA_REVISIONS],
-                                      ROWS_OF_INSTANCE, s->instance, diag);
     if (status == STATUS_OK && d->nsteps > 0 && s->instance.len > 0)
         status = dead_letter_rows_add(s, s->app->db,
                                       names->table[TABLE_SAGA_ROUNDS],

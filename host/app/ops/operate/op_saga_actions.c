@@ -1,6 +1,5 @@
 /* An operator's actions on one saga, and on all that match a filter. */
 #include "app/ops/operate/saga_sweep.h"
-#include "app/optional_tables.h"
 #include "model/saga/saga_delete.h"
 
 /* clang-format off */
@@ -131,9 +130,6 @@ static enum status store_order(struct op_call *call, enum saga_step_order order,
         .payload = text_of(op_text(call, "payload")),
         .command = op_flag(call, "command"),
         .compensation = op_flag(call, "compensation"),
-        .has_rounds = (order == SAGA_STEP_CONFIRM || op_flag(call, "fresh")) &&
-                      optional_tables_can_read(call->context.app,
-                                               TABLE_SAGA_ROUNDS),
         .declaration = call->context.app->script != NULL
                            ? op_declaration(call, subject->saga_type.data)
                            : NULL,

@@ -1,9 +1,6 @@
 /* An operator's note that settles the problems of one saga, or of all that
  * match a filter. */
 #include "app/ops/operate/saga_sweep.h"
-#include "app/optional_tables.h"
-#include "base/backoff.h"
-#include "store/schema/rights.h"
 
 /* clang-format off */
 #define NOTE                                                                   \
@@ -34,24 +31,6 @@ static enum status check(struct op_call *call, struct diag *diag)
                         SAGA_PROBLEM_NOTE_MAX);
     return call->op->subject != NULL ? op_selection_check(call, diag)
                                      : STATUS_OK;
-}
-
-static enum status check_table(struct op_call *call, struct diag *diag)
-{
-    const struct rights_wanted wanted = {
-        call->env.names->table[TABLE_SAGA_ROUNDS], RIGHT_SELECT | RIGHT_UPDATE};
-    struct diag cause;
-    enum status status = optional_tables_check(
-        call->context.app, TABLE_BIT(TABLE_SAGA_ROUNDS), diag);
-
-    if (status == STATUS_OK)
-        status = rights_check(call->env.db, &wanted, 1, diag);
-    if (status == STATUS_OK || backoff_helps(status))
-        return status;
-    cause = *diag;
-    return diag_set(diag, STATUS_REFUSED,
-                    "sagas resolve cannot use the table %s: %s", wanted.table,
-                    cause.message);
 }
 
 struct resolved {
@@ -127,11 +106,9 @@ static enum status run_one(struct op_call *call, struct diag *diag)
     const struct saga_step_subject subject = {text_of(op_text(call, "type")),
                                               text_of(op_text(call, "id"))};
     struct resolved *resolved = op_data(call, sizeof(*resolved));
-    enum status status = check_table(call, diag);
+    const enum status status = resolve(call, &subject, &call->arena,
+                                       &resolved->count, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    status = resolve(call, &subject, &call->arena, &resolved->count, diag);
     call->missing = status == STATUS_FAILED;
     return status;
 }
@@ -157,11 +134,8 @@ static enum status run_many(struct op_call *call, struct diag *diag)
 {
     static const struct saga_sweep_action action = {is_unresolved,
                                                     resolve_each};
-    enum status status = check_table(call, diag);
 
-    if (status == STATUS_OK)
-        status = saga_sweep_check_type(call, diag);
-    return status == STATUS_OK ? saga_sweep(call, &action, diag) : status;
+    return saga_sweep(call, &action, diag);
 }
 
 const struct op op_saga_resolve[] = {

@@ -1,9 +1,7 @@
 #include "app/ops/operate/op_sagas.h"
 
 #include "app/ops/operate/op_deadlines.h"
-#include "app/optional_tables.h"
 #include "model/saga/saga_association_store.h"
-#include "model/saga/saga_revision.h"
 #include "model/saga/saga_round.h"
 #include "model/saga/saga_step_action.h"
 #include "model/saga/saga_step_operate.h"
@@ -195,8 +193,6 @@ static enum status filter_by_association(struct op_call *call,
                         "an association is given as NAME=VALUE, with a saga "
                         "type and without an id");
     filter->saga_id = ""; /* No saga has this id. */
-    if (!optional_tables_can_read(call->context.app, TABLE_SAGA_ASSOCIATIONS))
-        return STATUS_OK;
     return saga_association_store_find(
         call->env.db, filter->type,
         (struct text){given, (size_t)(equals - given)}, text_of(equals + 1),
@@ -216,7 +212,7 @@ enum status op_sagas_filter(struct op_call *call, struct saga_filter *filter,
         .unresolved = asks_for(call, "unresolved"),
         .outcome = op_text(call, "outcome"),
         .search = op_search_of(call),
-        .names = call->env.names,
+        .with_problems = true,
     };
     return filter_by_association(call, filter, diag);
 }
@@ -295,25 +291,18 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     if (status == STATUS_OK)
         status = op_deadlines_add_traces(call, &shown->deadlines, diag);
     if (status == STATUS_OK)
-        status = saga_step_operate_read(
-            env, &subject,
-            optional_tables_can_read(call->context.app, TABLE_SAGA_ROUNDS),
-            &call->arena, &shown->steps, diag);
+        status = saga_step_operate_read(env, &subject, &call->arena,
+                                        &shown->steps, diag);
     if (status == STATUS_OK)
         status = saga_list_read(env->db,
                                 &(struct saga_filter){.type = filter.type,
                                                       .saga_id = filter.saga_id,
-                                                      .names = env->names},
+                                                      .with_problems = true},
                                 1, &call->arena, &list, diag);
-    if (status == STATUS_OK &&
-        optional_tables_can_read(call->context.app, TABLE_SAGA_ASSOCIATIONS))
+    if (status == STATUS_OK)
         status = saga_association_store_list(env->db, &saga.id,
                                              ASSOCIATIONS_SHOWN, &call->arena,
                                              &shown->associations, diag);
-    if (status == STATUS_OK &&
-        optional_tables_can_read(call->context.app, TABLE_SAGA_REVISIONS))
-        status = saga_revisions_load(env->db, env->names, &saga, 1,
-                                     &call->arena, diag);
     if (list.count > 0)
         shown->saga = list.items[0];
     shown->rows = arena_alloc(&call->arena,

@@ -12,7 +12,6 @@ struct sweep {
     const struct saga_sweep_action *action;
     struct saga_filter filter;
     int64_t changed, skipped, refused;
-    const char *warning;
 };
 
 struct refusal {
@@ -40,8 +39,6 @@ static void sweep_members(struct result *r, const void *value)
     result_integer(r, "skipped", sweep->skipped);
     result_integer(r, "refused", sweep->refused);
     op_items(r, "refusals", &refusal_type);
-    if (result_if(r, sweep->warning != NULL))
-        result_string(r, "warning?", sweep->warning);
     op_dry_run_members(r);
 }
 
@@ -147,7 +144,7 @@ static enum status visit_page(struct sweep *sweep, bool *more,
     return status;
 }
 
-enum status saga_sweep_check_type(struct op_call *call, struct diag *diag)
+static enum status check_type(struct op_call *call, struct diag *diag)
 {
     const char *type = op_text(call, "type");
     const struct declaration *d = type != NULL &&
@@ -175,17 +172,6 @@ enum status saga_sweep_check_type(struct op_call *call, struct diag *diag)
         "there is no saga type '%.200s'; moontide status lists them", type);
 }
 
-/* Released programs have accepted a misspelt type, so it is only a warning. */
-static enum status warn_of_type(struct sweep *sweep, struct diag *diag)
-{
-    const enum status status = saga_sweep_check_type(sweep->call, diag);
-
-    if (status != STATUS_FAILED)
-        return status;
-    sweep->warning = arena_string(&sweep->call->arena, text_of(diag->message));
-    return STATUS_OK;
-}
-
 enum status saga_sweep(struct op_call *call,
                        const struct saga_sweep_action *action,
                        struct diag *diag)
@@ -198,12 +184,11 @@ enum status saga_sweep(struct op_call *call,
     sweep->action = action;
     sweep->filter.uncounted = true;
     if (status == STATUS_OK)
+        status = check_type(call, diag);
+    if (status == STATUS_OK)
         status = op_select(call, op_sagas_subject.row, diag);
     while (status == STATUS_OK && more)
         status = visit_page(sweep, &more, diag);
-    if (status == STATUS_OK &&
-        sweep->changed + sweep->skipped + sweep->refused == 0)
-        status = warn_of_type(sweep, diag);
     call->refused = sweep->refused > 0;
     if (status == STATUS_OK || call->env.selection.dry_run)
         return status;

@@ -24,11 +24,8 @@ struct saga_sweep_action {
 bool saga_sweep_repeats(enum status status, const struct diag *diag,
                         int64_t since);
 
-/** FAILED if the call names a type that is neither declared nor stored. */
-enum status saga_sweep_check_type(struct op_call *call,
-                                  struct diag *diag) MUST_CHECK;
-
-/** Sets call->data, for saga_sweep_result. */
+/** Sets call->data, for saga_sweep_result. FAILED if the call names a type that
+ * is neither declared nor stored. */
 enum status saga_sweep(struct op_call *call,
                        const struct saga_sweep_action *action,
                        struct diag *diag) MUST_CHECK;

@@ -53,10 +53,10 @@ static enum status delete_page(struct ids *ids, struct diag *diag)
                 sagas[i].id, ids->type, sagas[i].saga_id, sagas[i].version};
     ids->count = count;
     ids->deleted += (int64_t)count;
-    return count > 0 ? saga_delete_rows(app->db, names,
-                                        names_saga_table(names, ids->type),
-                                        rows, count, arena, diag)
-                     : status;
+    return count > 0
+               ? saga_delete_rows(app->db, names_saga_table(names, ids->type),
+                                  rows, count, arena, diag)
+               : status;
 }
 
 /* Deletes the sagas that `find` gives, until it gives none. */

@@ -1,8 +1,9 @@
--- Like saga_instances_expired, but it also skips sagas with an open problem.
+-- Locks sagas that completed before a given time, oldest first. It skips sagas that
+-- await a reply or have an open problem, and leaves locked rows for the next run.
 -- Counting forces a lookup for each saga, in place of a scan of all steps.
 -- ?1 completed before  ?2 limit
--- Gives: id, saga type, saga id, version, 1.
-SELECT s.id, s.saga_type, s.saga_id, s.version, 1
+-- Gives: id, saga type, saga id, version.
+SELECT s.id, s.saga_type, s.saga_id, s.version
   FROM ${saga_instances_table} AS s
  WHERE s.completed_at < ?1::timestamptz
    AND (SELECT count(*) FROM ${saga_rounds_table} AS r
