@@ -1,7 +1,6 @@
 #include "app/tagging.h"
 
 #include "app/archived_reads.h"
-#include "app/optional_tables.h"
 #include "app/tag_changes.h"
 #include "app/tries.h"
 
@@ -79,14 +78,10 @@ enum status tagging_change(struct application *app, const struct script *script,
                            struct diag *diag)
 {
     struct changing c = {app, script, how, 0};
-    bool seals;
-    enum status status = optional_tables_require(app, TAGGING_TABLES, diag);
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK && event_tags_by_trigger(app->db))
-        status = optional_tables_try(app, TABLE_BIT(TABLE_STATE), &seals, diag);
     /* Other scripts come from a reload, whose plan has made this check. */
-    if (status == STATUS_OK && script == app->script &&
-        (how == TAGS_ADD || how == TAGS_DECLARE))
+    if (script == app->script && (how == TAGS_ADD || how == TAGS_DECLARE))
         status = tries_run(app->db, check_once, &c, diag);
     if (status == STATUS_OK)
         status = tries_run(app->db, change_once, &c, diag);

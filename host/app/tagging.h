@@ -7,10 +7,6 @@
 #include "app/application.h"
 #include "model/tags/tag_index.h"
 
-#define TAGGING_TABLES                                                         \
-    (TABLE_BIT(TABLE_EVENT_TAGS) | TABLE_BIT(TABLE_TAG_RULES) |                \
-     TABLE_BIT(TABLE_TAG_HEADS))
-
 /** Whether the scripts declare a tag. NULL declares none. */
 bool tagging_is_used(const struct script *script);
 

@@ -37,7 +37,7 @@ dialect.each(function(database)
       return application.json.decode(result.out).repeated and "repeated" or "new"
     end
 
-    local function digests() return tonumber(app.db:value "SELECT count(*) FROM MOONTIDE_COMMAND_DIGESTS") end
+    local function digests() return app:count "COMMAND_RESULTS WHERE digest IS NOT NULL" end
 
     it("is refused with other arguments, and repeats with equal values #wide", function()
       local api = http.serve(app)
@@ -75,26 +75,12 @@ dialect.each(function(database)
       assert.same({ "repeated", "new" }, { command(1, '{"who":"b"}'), command(2, '{"who":"a"}') })
       app:configure ""
       assert.equal("repeated", command(2, '{"who":"b"}'))
-      -- The first digest of this id stays, but belongs to a result that is gone.
-      app.db:execute "DELETE FROM COMMAND_RESULTS"
-      assert.equal("new", command(2, '{"who":"c"}'))
-      app:configure "strict = true"
-      assert.equal("repeated", command(2, '{"who":"c"}'))
     end)
 
-    it("has a digest that does not link equal arguments, and that expires with its result #wide", function()
+    it("has a digest that does not link equal arguments", function()
       command(1, '{"who":"a"}')
       command(2, '{"who":"a"}')
-      assert.equal(2, tonumber(app.db:value "SELECT count(DISTINCT digest) FROM MOONTIDE_COMMAND_DIGESTS"))
-      local AGE = "UPDATE MOONTIDE_COMMAND_DIGESTS SET created_at = '2020-01-01 00:00:00'"
-      app.db:execute(AGE)
-      command(3, '{"who":"a"}')
-      assert.equal(1, digests())
-      app.db:execute(AGE)
-      app:configure ""
-      local api = http.serve(app)
-      finally(function() api:stop() end)
-      require("spec.support.process").wait_until(function() return digests() == 0 end, 30, "the host's expiry")
+      assert.equal(2, tonumber(app.db:value "SELECT count(DISTINCT digest) FROM COMMAND_RESULTS"))
     end)
 
     it("loses its digest in an erasure if the arguments may concern the subject", function()
@@ -106,18 +92,6 @@ dialect.each(function(database)
       assert.equal(1, digests())
       assert.equal("reused", command(4, '{"who":"eve"}'))
       assert.equal("repeated", command(1, '{"who":"ada"}'))
-    end)
-
-    it("needs its table only for commands under strict", function()
-      app:configure ""
-      command(1, '{"who":"a"}')
-      app.db:execute "DROP TABLE IF EXISTS MOONTIDE_COMMAND_DIGESTS"
-      app:configure "schema = { create = false }"
-      assert.equal("new", command(2, '{"who":"a"}'))
-      app:configure "strict = true, schema = { create = false }"
-      assert.matches("MOONTIDE_COMMAND_DIGESTS", app:fails(78, "command", "room", "R", "book", '{"who":"a"}'):upper())
-      assert.matches("MOONTIDE_COMMAND_DIGESTS", app:moontide("plan").out:upper())
-      assert.matches("MOONTIDE_COMMAND_DIGESTS", app:fails(78, "run", "--until-idle"):upper())
     end)
   end)
 end)

@@ -107,7 +107,5 @@ describe("the plan for a decision of 0.4.0", function()
     run_version_4()
     assert.matches("may decide differently", app:expect(0, "run", "--until-idle").err)
     app:ok "plan"
-    app.db:execute "DROP TABLE MOONTIDE_STATE"
-    app:ok "plan"
   end)
 end)

@@ -64,23 +64,22 @@ dialect.each(function(database)
       app.db:execute "DELETE FROM EVENT_STORE WHERE sequence_no = 0"
       deploy { module = 3 }
       for _ = 1, 2 do
-        assert.matches("may be out of date: other code stored it", app:expect(0, "command", "card", "C", "look").err)
+        assert.matches("may be out of date: other code .* stored it", app:expect(0, "command", "card", "C", "look").err)
         assert.same({ 10, true }, state())
       end
     end)
 
-    it("of 0.4.0 is judged by its own digest, and an older one is kept", function()
-      local id = app.db:value "SELECT id FROM AGGREGATE_SNAPSHOTS"
-      local function set(version) -- the variant's third bit marks the ids of 0.4.0
-        app.db:execute(("UPDATE AGGREGATE_SNAPSHOTS SET id = '01890a5d-ac96-%d74b-a%s'")
-          :format(version, id:sub(21, 36)))
-      end
-      set(8)
-      deploy { module = 3 }
-      assert.same({ 10, true }, state())
-      deploy { helper = 3 }
-      assert.same({ 30, false }, state())
-      set(7)
+    it("without a digest is ignored, and replaced by the next one", function()
+      -- The next snapshot has the same unique key.
+      app.db:execute [[UPDATE AGGREGATE_SNAPSHOTS SET code_digest = NULL, sequence_no = 2, payload = '{"points":7}']]
+      assert.same({ 10, false }, state())
+      app:ok("command", "card", "C", "look")
+      assert.same({ { 10, true }, 1 }, { state(), app:count "AGGREGATE_SNAPSHOTS" })
+    end)
+
+    it("without a digest still stands in for deleted events", function()
+      app.db:execute "UPDATE AGGREGATE_SNAPSHOTS SET code_digest = NULL"
+      app.db:execute "DELETE FROM EVENT_STORE WHERE sequence_no = 0"
       assert.same({ 10, true }, state())
     end)
   end)

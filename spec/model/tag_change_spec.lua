@@ -35,10 +35,8 @@ dialect.each(function(database)
     assert.equal(1, app:count "EVENT_STORE")
   end
 
-  -- 0.3.0 refuses a tag that has such a rule.
-  local function stops_older()
-    return app:count [[MOONTIDE_TAG_RULES r JOIN MOONTIDE_EVENT_TAGS e ON e.tag = r.pending_tag
-      WHERE r.tag_name = 'slot' AND r.event_type <> 'Booked' AND r.indexed_to >= r.backfill_to]] == 1
+  local function has_spelling()
+    return app:count "MOONTIDE_TAG_RULES WHERE tag_name = 'slot' AND event_type <> 'Booked'" == 1
   end
 
   describe("a stored value", function()
@@ -113,7 +111,7 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       assert.matches("spell the tag \"slot\" differently", app:fails(3, book()))
       is_taken(CANONICAL)
-      assert.is_true(stops_older())
+      assert.is_true(has_spelling())
       app:ok("tags", "prune")
       app:ok(book())
     end)
@@ -128,14 +126,14 @@ dialect.each(function(database)
       assert.matches("differently", app:fails(3, book()))
     end)
 
-    it("is kept from 0.3.0 only if strict converts an argument of its decision", function()
+    it("has a stored spelling only if strict converts an argument of its decision", function()
       app:configure "strict = true"
       write { type = "t.text()", value = '"room"' }
       app:ok(book())
-      assert.is_false(stops_older())
+      assert.is_false(has_spelling())
       write { value = '"room"' }
       is_taken()
-      assert.is_true(stops_older())
+      assert.is_true(has_spelling())
     end)
 
     it("that an aggregate compares with an argument needs fields before strict is switched on", function()

@@ -9,6 +9,7 @@ dialect.only("postgres", function(database)
   describe("the trigger of the tag index", function()
     local app
     local DISABLE = "ALTER TABLE event_store DISABLE TRIGGER USER;"
+    local UNSEAL = "DELETE FROM moontide_state WHERE kind = 'tag-trigger';"
     local ENABLE = "ALTER TABLE event_store ENABLE TRIGGER USER;"
 
     local function registered(email)
@@ -25,17 +26,15 @@ dialect.only("postgres", function(database)
     end)
     after_each(function() app:close() end)
 
-    it("is replaced if it is disabled, also without the table of seals", function()
-      app:configure "schema = { create = false }"
-      app.db:execute("DROP TABLE MOONTIDE_STATE;" .. DISABLE .. registered "a")
+    it("is replaced if it is disabled, also without a seal", function()
+      app.db:execute(UNSEAL .. DISABLE .. registered "a")
       assert.matches("rejected: taken", app:fails(3, register "a"))
       app:ok(register "b")
       assert.matches("rejected: taken", app:fails(3, register "b"))
     end)
 
-    it("notices that it was enabled again, also without the table of seals", function()
-      app:configure "schema = { create = false }"
-      app.db:execute("DROP TABLE MOONTIDE_STATE;" .. DISABLE .. registered "a" .. ENABLE)
+    it("notices that it was enabled again, also without a seal", function()
+      app.db:execute(UNSEAL .. DISABLE .. registered "a" .. ENABLE)
       assert.matches("rejected: taken", app:fails(3, register "a"))
     end)
 

@@ -61,9 +61,6 @@ enum status command_expire(struct application *app, size_t commands,
     if (status == STATUS_OK)
         status = db_write(
             app->db, DB_BIND_ALL(SQL_COMMAND_RESULTS_EXPIRE, params), diag);
-    if (status == STATUS_OK && app->settings->inputs.strict)
-        status = db_write(
-            app->db, DB_BIND_ALL(SQL_COMMAND_DIGESTS_EXPIRE, params), diag);
     return status;
 }
 

@@ -1,8 +1,6 @@
 #include "feature/archive/archive.h"
 
 #include "app/deploy/apply/closing_prepare.h"
-#include "app/deploy/plan/needed_rights.h"
-#include "app/optional_tables.h"
 #include "app/tagging.h"
 #include "feature/archive/archive_commit.h"
 #include "feature/archive/archive_disk.h"
@@ -10,7 +8,6 @@
 #include "feature/archive/archive_move.h"
 #include "feature/archive/archive_select.h"
 #include "feature/archive/archive_writers.h"
-#include "store/schema/rights.h"
 
 #include <sys/stat.h>
 
@@ -28,23 +25,6 @@ static bool open_own(struct archive_work *work, const char *path)
 
     return archive_work_open(work, path, &ignored) == STATUS_OK &&
            uuid_equal(&work->file.header.id, &work->record.id);
-}
-
-static enum status check_rights(struct application *app, struct diag *diag)
-{
-    const struct names *names = &app->settings->names;
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
-        enum table_id like;
-        const char *table = names_table(names, i, &like);
-        const struct rights_wanted wanted = {table,
-                                             needed_rights_to_archive(like)};
-
-        if (table != NULL && wanted.rights != 0)
-            status = rights_check(app->db, &wanted, 1, diag);
-    }
-    return status;
 }
 
 /* An erasure asks the index of tags whether a file has its subject. */
@@ -68,9 +48,8 @@ static enum status prepare(struct archive_work *work, struct diag *diag)
     struct application *app = work->app;
     enum status status = closing_prepare(app, app->script, diag);
 
-    if (status == STATUS_OK)
-        status = optional_tables_require(app, ARCHIVE_TABLES, diag);
-    return status == STATUS_OK ? check_rights(app, diag) : status;
+    return status == STATUS_OK ? archive_work_check_rights(work, true, diag)
+                               : status;
 }
 
 /* Takes the open and verified file of work->record to its end. */

@@ -32,7 +32,7 @@ struct archive_type {
 /** The closed streams that are left out, by their first reason. */
 struct archive_waiting {
     int64_t recent, unread, undelivered, commands;
-    int64_t continued; /* an older program has appended after the closing */
+    int64_t continued; /* the stream has events after its closing */
     int64_t name; /* they qualify, but the file is that of an earlier run */
     const char *slowest; /* the subscriber that causes `unread`, or NULL */
 };

@@ -1,10 +1,10 @@
 #include "feature/archive/archive_adopt.h"
 
-#include "app/optional_tables.h"
 #include "feature/archive/archive_commit.h"
 #include "feature/archive/archive_move.h"
 #include "feature/erasure/events/erasure_archives.h"
 #include "sql_statements.h"
+#include "store/schema/rights.h"
 
 #include <inttypes.h>
 
@@ -249,12 +249,14 @@ static enum status take(struct archive_work *work, void *arg, struct diag *diag)
 enum status archive_adopt_take(struct archive_work *work,
                                struct archive_adoption *a, struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    const struct names *names = &work->app->settings->names;
+    const struct rights_wanted wanted[] = {
+        {names->table[TABLE_ERASURES], RIGHT_ALL},
+        {names->table[TABLE_ERASED_EVENTS], RIGHT_ALL}};
+    const enum status status = a->alters ? rights_check(work->app->db, wanted,
+                                                        2, diag)
+                                         : STATUS_OK;
 
-    if (a->alters)
-        status = optional_tables_require(
-            work->app,
-            TABLE_BIT(TABLE_ERASURES) | TABLE_BIT(TABLE_ERASED_EVENTS), diag);
     return status == STATUS_OK
                ? archive_work_transact(work, true, take, a, diag)
                : status;

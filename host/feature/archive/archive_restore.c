@@ -1,7 +1,6 @@
 #include "feature/archive/archive.h"
 
 #include "app/archived_reads.h"
-#include "app/optional_tables.h"
 #include "feature/archive/archive_adopt.h"
 #include "feature/archive/archive_commit.h"
 #include "feature/archive/archive_move.h"
@@ -134,8 +133,7 @@ static enum status end(struct archive_work *work, void *arg, struct diag *diag)
 static enum status restore(struct archive_work *work,
                            struct archive_adoption *a, struct diag *diag)
 {
-    enum status status = optional_tables_require(work->app, ARCHIVE_TABLES,
-                                                 diag);
+    enum status status = archive_work_check_rights(work, false, diag);
 
     if (status == STATUS_OK)
         status = archive_work_read_rules(work, diag);

@@ -211,16 +211,15 @@ enum status archive_select(struct archive_work *work, struct diag *diag)
     struct application *app = work->app;
     const char *only = work->order->aggregate;
     struct selection s = {.work = work};
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     struct state_row *types;
     size_t count = 0;
     int64_t end = 0;
-    enum status status = state_table_open(&state, app->db,
-                                          &app->settings->names, diag);
+    enum status status = state_table_list(&state, CLOSED_STREAMS_KIND, only,
+                                          work->report->arena, &types, &count,
+                                          diag);
 
-    if (status == STATUS_OK)
-        status = state_table_list(&state, CLOSED_STREAMS_KIND, only,
-                                  work->report->arena, &types, &count, diag);
     if (status == STATUS_OK && count == 0)
         return diag_set(diag, STATUS_USAGE,
                         "no aggregate%s%s has been deployed with closes = true",

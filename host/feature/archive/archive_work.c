@@ -6,7 +6,7 @@
 #include "base/sizes.h"
 #include "sql_statements.h"
 #include "store/schema/installation.h"
-#include "store/schema/schema.h"
+#include "store/schema/rights.h"
 
 #include <errno.h>
 #include <sys/stat.h>
@@ -95,14 +95,37 @@ enum status archive_work_read_rules(struct archive_work *work,
 {
     struct application *app = work->app;
     const struct tag_index index = tagging_index(app, app->script);
-    bool exists;
-    enum status status = schema_has_table(app->db, &app->settings->names,
-                                          TABLE_TAG_RULES, &exists, diag);
 
-    work->rules = (struct tag_rules){.count = 0};
-    return status == STATUS_OK && exists
-               ? tag_rules_read(&index, work->report->arena, &work->rules, diag)
-               : status;
+    return tag_rules_read(&index, work->report->arena, &work->rules, diag);
+}
+
+static unsigned rights_on(enum table_id id, bool deletes)
+{
+    if (id == TABLE_EVENT_STORE || id == TABLE_SNAPSHOTS)
+        return deletes ? RIGHT_SELECT | RIGHT_DELETE : 0;
+    return id == TABLE_CLOSED_STREAMS || id == TABLE_ARCHIVES ||
+                   id == TABLE_ARCHIVED_TYPES || id == TABLE_ARCHIVED_EVENTS
+               ? RIGHT_ALL
+               : 0;
+}
+
+enum status archive_work_check_rights(const struct archive_work *work,
+                                      bool deletes, struct diag *diag)
+{
+    const struct names *names = &work->app->settings->names;
+    struct rights_wanted *wanted = arena_alloc(
+        work->report->arena, names_tables(names) * sizeof(*wanted));
+    size_t count = 0;
+
+    for (size_t i = 0; i < names_tables(names); i++) {
+        enum table_id like;
+        const char *table = names_table(names, i, &like);
+
+        if (table != NULL)
+            wanted[count++] = (struct rights_wanted){table,
+                                                     rights_on(like, deletes)};
+    }
+    return rights_check(work->app->db, wanted, count, diag);
 }
 
 /* --- records -------------------------------------------------------------- */
@@ -154,13 +177,9 @@ enum status archive_work_list(const struct archive_work *work,
 {
     const struct application *app = work->app;
     struct listing list = {.arena = work->report->arena};
-    bool exists;
-    enum status status = schema_has_table(app->db, &app->settings->names,
-                                          TABLE_ARCHIVES, &exists, diag);
+    const enum status status = db_rows_each(app->db, SQL(ARCHIVE_LIST),
+                                            take_record, &list, diag);
 
-    if (status == STATUS_OK && exists)
-        status = db_rows_each(app->db, SQL(ARCHIVE_LIST), take_record, &list,
-                              diag);
     *records = list.items;
     *count = list.count;
     return status;

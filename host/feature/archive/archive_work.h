@@ -9,10 +9,6 @@
 #include "feature/archive/archive_file.h"
 #include "model/tags/tag_rules.h"
 
-#define ARCHIVE_TABLES                                                         \
-    (TABLE_BIT(TABLE_CLOSED_STREAMS) | TABLE_BIT(TABLE_ARCHIVES) |             \
-     TABLE_BIT(TABLE_ARCHIVED_TYPES) | TABLE_BIT(TABLE_ARCHIVED_EVENTS))
-
 enum archive_state {
     ARCHIVE_NONE,    /* there is no row */
     ARCHIVE_WRITING, /* its streams are reserved, but not archived */
@@ -132,5 +128,11 @@ enum status archive_work_subscribers(const struct archive_work *work,
                                      struct archive_subscriber **items,
                                      size_t *count,
                                      struct diag *diag) MUST_CHECK;
+
+/** REFUSED, with the GRANT statements, unless the user may write the tables of
+ * archives, and with `deletes` also delete events and snapshots. */
+enum status archive_work_check_rights(const struct archive_work *work,
+                                      bool deletes,
+                                      struct diag *diag) MUST_CHECK;
 
 #endif

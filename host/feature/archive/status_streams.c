@@ -1,6 +1,5 @@
 #include "feature/archive/status_streams.h"
 
-#include "app/optional_tables.h"
 #include "app/status/status_word.h"
 #include "sql_statements.h"
 
@@ -79,15 +78,6 @@ static enum status take_kept(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status read_rows(struct application *app, enum table_id table,
-                             enum sql_statement statement, db_row_fn fn,
-                             struct status_closed *own, struct diag *diag)
-{
-    if (!optional_tables_can_read(app, table))
-        return STATUS_OK;
-    return db_rows_each(app->db, DB_BIND(statement), fn, own, diag);
-}
-
 static enum status read_all(void *self, const struct status_reading *reading,
                             struct diag *diag)
 {
@@ -98,17 +88,17 @@ static enum status read_all(void *self, const struct status_reading *reading,
     enum status status;
 
     own->report = reading->report;
-    status = read_rows(app, TABLE_CLOSED_STREAMS, SQL_CLOSED_STREAMS_COUNT,
-                       take_closed, own, diag);
+    status = db_rows_each(app->db, SQL(CLOSED_STREAMS_COUNT), take_closed, own,
+                          diag);
     if (status == STATUS_OK)
         status = db_query_int64(app->db, SQL(ARCHIVE_MARK), &through, &used,
                                 diag);
     if (status == STATUS_OK && used)
-        status = read_rows(app, TABLE_ARCHIVES, SQL_ARCHIVE_STREAMS_BY_FILE,
-                           take_archived, own, diag);
+        status = db_rows_each(app->db, SQL(ARCHIVE_STREAMS_BY_FILE),
+                              take_archived, own, diag);
     if (status == STATUS_OK && used)
-        status = read_rows(app, TABLE_STATE, SQL_ARCHIVED_ROWS_KEPT, take_kept,
-                           own, diag);
+        status = db_rows_each(app->db, SQL(ARCHIVED_ROWS_KEPT), take_kept, own,
+                              diag);
     return status;
 }
 

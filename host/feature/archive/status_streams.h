@@ -1,6 +1,5 @@
 /*
- * Status streams -- counts closed and archived streams, if the user may read
- * the optional tables.
+ * Status streams -- counts closed and archived streams.
  */
 #ifndef HOST_FEATURE_ARCHIVE_STATUS_STREAMS_H
 #define HOST_FEATURE_ARCHIVE_STATUS_STREAMS_H

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "base/system.h"
 #include "feature/erasure/copies/erasure_abandoned.h"
+#include "feature/erasure/copies/erasure_backups.h"
 #include "feature/erasure/copies/erasure_calls.h"
 #include "feature/erasure/copies/erasure_commands.h"
 #include "feature/erasure/copies/erasure_copies.h"
@@ -313,7 +314,7 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
         erasure_streams_drop_snapshots, erasure_letters_rewrite,
         erasure_commands_erase,         erasure_copies_redact,
         erasure_texts_redact,           erasure_tags_replace,
-        erasure_strays_report,
+        erasure_strays_report,          erasure_backups_report,
     };
     enum status status = STATUS_OK;
 

@@ -19,7 +19,7 @@ struct erasure_entry {
     int64_t count;      /* rows; 0 if they cannot be counted */
     bool advisory;      /* no erased value was found, but derived data may be */
     bool unclear;       /* only an operator can tell whether a copy remains */
-    bool permanent;     /* there is no remedy */
+    bool permanent;     /* no run can erase it */
     const char *ids[ERASURE_IDS_MAX];
     size_t nids;
 };

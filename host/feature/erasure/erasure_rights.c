@@ -1,12 +1,9 @@
 #include "feature/erasure/erasure_rights.h"
 
-#include "app/deploy/plan/needed_rights.h"
-#include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "driver/db/shape.h"
-#include "feature/erasure/erasure_work.h"
 #include "model/typed/typed_store.h"
-#include "store/schema/rights.h"
+#include "store/schema/roles.h"
 
 struct wanted {
     struct application *app;
@@ -15,16 +12,14 @@ struct wanted {
     size_t count;
 };
 
-/* A table that may be missing is skipped if it is. */
+/* A declared table does not exist before its first deployment. */
 static enum status want(struct wanted *w, const char *table, unsigned rights,
-                        bool optional, struct diag *diag)
+                        struct diag *diag)
 {
     struct db_shape shape;
-    bool exists = true;
-    enum status status = optional
-                             ? db_describe_table(w->app->db, table, &w->arena,
-                                                 &shape, &exists, diag)
-                             : STATUS_OK;
+    bool exists;
+    const enum status status = db_describe_table(w->app->db, table, &w->arena,
+                                                 &shape, &exists, diag);
 
     if (status != STATUS_OK || !exists)
         return status;
@@ -44,8 +39,7 @@ static enum status want_declared(struct wanted *w, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (list[i].kind == DECLARATION_PROJECTION)
             status = want(w, list[i].table,
-                          RIGHT_SELECT | RIGHT_UPDATE | RIGHT_DELETE, true,
-                          diag);
+                          RIGHT_SELECT | RIGHT_UPDATE | RIGHT_DELETE, diag);
     for (size_t i = 0; i < env.types->count; i++) {
         const struct event_type *type = &env.types->items[i];
 
@@ -54,36 +48,21 @@ static enum status want_declared(struct wanted *w, struct diag *diag)
              t++)
             status = want(
                 w, typed_store_shape(&env, &type->layout->tables[t]).name,
-                RIGHT_SELECT | RIGHT_INSERT | RIGHT_DELETE, true, diag);
+                RIGHT_SELECT | RIGHT_INSERT | RIGHT_DELETE, diag);
     }
     return status;
 }
 
 enum status erasure_rights_check(struct application *app, struct diag *diag)
 {
-    const struct names *names = &app->settings->names;
     struct wanted w = {.app = app};
-    enum status status = want_declared(&w, diag);
+    enum status status = roles_check(app->db, &app->settings->names,
+                                     ROLE_ERASER, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
-        enum table_id like;
-        const char *table = names_table(names, i, &like);
-        const unsigned rights = needed_rights_to_erase(app->script, like);
-
-        /* Users of 0.6.0 have no privilege on the rounds, and only calls
-         * require one. */
-        if (like == TABLE_SAGA_ROUNDS &&
-            !erasure_work_has_calls(app->script, NULL))
-            continue;
-        if (table != NULL && rights != 0)
-            status = want(&w, table, rights, like >= TABLE_FIRST_OPTIONAL,
-                          diag);
-    }
     if (status == STATUS_OK)
+        status = want_declared(&w, diag);
+    if (status == STATUS_OK && w.count > 0)
         status = rights_check(app->db, w.items, w.count, diag);
     arena_free(&w.arena);
-    if (status != STATUS_OK)
-        return status;
-    return optional_tables_require(
-        app, TABLE_BIT(TABLE_ERASURES) | TABLE_BIT(TABLE_ERASED_EVENTS), diag);
+    return status;
 }

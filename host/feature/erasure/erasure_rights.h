@@ -7,8 +7,7 @@
 
 #include "app/application.h"
 
-/** Also creates the tables of requests. REFUSED names the user, table and
- * privilege. No transaction may be open. */
+/** REFUSED names the user, table and privilege. No transaction may be open. */
 enum status erasure_rights_check(struct application *app,
                                  struct diag *diag) MUST_CHECK;
 

@@ -1,6 +1,5 @@
 #include "feature/erasure/status_erasures.h"
 
-#include "app/optional_tables.h"
 #include "app/status/status_word.h"
 #include "sql_statements.h"
 
@@ -13,8 +12,6 @@ static enum status note_open(void *self, const struct status_reading *reading,
     enum status status;
 
     (void)self;
-    if (!optional_tables_can_read(app, TABLE_ERASURES))
-        return STATUS_OK;
     status = db_query_int64(app->db, SQL(ERASURE_OPEN_COUNT), &count, &found,
                             diag);
     if (status == STATUS_OK && count > 0)

@@ -1,7 +1,6 @@
 #include "feature/query/plan_queries.h"
 
 #include "feature/query/query.h"
-#include "feature/query/query_probe.h"
 
 /* The server has prepared a statement that runs this long. */
 #define TRIAL_US (CLOCK_SECOND / 4)
@@ -43,19 +42,6 @@ static struct db_value sample_of(const struct declaration_field *arg)
     }
 }
 
-/* Only a warning, because released queries may write strings in this way. */
-static void check_quotes(struct plan *plan,
-                         const struct query_declaration *query)
-{
-    struct diag why;
-
-    if (query_probe_quotes(plan->app->db, query, &why) == STATUS_PERMANENT)
-        plan_add(plan, CHANGE_QUERY_WARNING, query->name,
-                 "%s:%d: query '%s' has a word in double quotes that is read "
-                 "as a string; correct the name, or use single quotes: %s",
-                 query->file, query->line, query->name, why.message);
-}
-
 static enum status try_query(struct plan *plan,
                              const struct query_declaration *query,
                              struct diag *diag)
@@ -70,8 +56,6 @@ static enum status try_query(struct plan *plan,
     for (size_t i = 0; i < query->nargs; i++)
         values[i] = sample_of(&query->args[i]);
     status = query_run(plan->app->db, query, values, TRIAL_US, NULL, diag);
-    if (status == STATUS_OK)
-        check_quotes(plan, query);
     if (status == STATUS_OK || status == STATUS_FAILED)
         return STATUS_OK;
     if (status != STATUS_PERMANENT && status != STATUS_INVALID &&

@@ -5,6 +5,7 @@
 #include "driver/db/exact.h"
 #include "feature/query/query_decimal.h"
 #include "feature/query/query_params.h"
+#include "feature/query/query_probe.h"
 #include "feature/query/query_row.h"
 #include "model/field_value.h"
 
@@ -149,6 +150,8 @@ static enum status run_once(struct db *db,
                                      diag);
     if (status == STATUS_OK && query->lacks_decimals)
         status = exact_losses(db, &losses, diag);
+    if (status == STATUS_OK)
+        status = query_probe_quotes(db, query, diag);
     adapted.sql.large = result != NULL;
     db_deadline(db, clock_monotonic() + time_limit_us);
     if (status == STATUS_OK)

@@ -298,9 +298,9 @@ enum status query_probe_units(struct db *db,
 
 /* --- quotes --------------------------------------------------------------- */
 
-enum status query_probe_quotes(struct db *db,
-                               const struct query_declaration *query,
-                               struct diag *diag)
+static enum status probe_quotes(struct db *db,
+                                const struct query_declaration *query,
+                                struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     struct query_text text = query_text_read(db_dialect(db), query->sql.text,
@@ -323,10 +323,20 @@ enum status query_probe_quotes(struct db *db,
         t->instead = name;
         quotes = true;
     }
-    status = quotes && sql_scan_syntax(db_dialect(db))->quoted_strings
-                 ? prepare(db, &text, &rows, diag)
-                 : STATUS_OK;
+    status = quotes ? prepare(db, &text, &rows, diag) : STATUS_OK;
     db_rows_close(rows);
     arena_free(&arena);
     return status;
+}
+
+enum status query_probe_quotes(struct db *db,
+                               const struct query_declaration *query,
+                               struct diag *diag)
+{
+    const struct text sql = query->sql.text;
+
+    return sql_scan_syntax(db_dialect(db))->quoted_strings &&
+                   memchr(sql.data, '"', sql.len) != NULL
+               ? probe_quotes(db, query, diag)
+               : STATUS_OK;
 }

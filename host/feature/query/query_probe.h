@@ -15,8 +15,8 @@ enum status query_probe_units(struct db *db,
                               const struct query_adapted *adapted,
                               struct diag *diag) MUST_CHECK;
 
-/** For a statement that the database accepts: PERMANENT if it takes a word in
- * double quotes for a string, because no column has that name. */
+/** PERMANENT if the database would take a word in double quotes for a string,
+ * because no column has that name. */
 enum status query_probe_quotes(struct db *db,
                                const struct query_declaration *query,
                                struct diag *diag) MUST_CHECK;

@@ -67,8 +67,7 @@ struct snapshot_of aggregate_snapshot_of(const struct declaration *declaration,
         .aggregate_type = text_of(declaration->name),
         .aggregate_id = id,
         .version = declaration->snapshot_version,
-        .code = declaration->fingerprint.part[FINGERPRINT_CODE],
-        .reach = declaration->state_reach,
+        .code_digest = text_of(declaration->state_reach),
     };
 }
 
@@ -77,10 +76,9 @@ static struct snapshot_of snapshot_of(const struct dispatch *d)
     struct snapshot_of of = aggregate_snapshot_of(d->declaration,
                                                   d->command->id);
 
-    /* "???" matches no digest, so a snapshot derived from an outdated snapshot
-     * is also outdated. */
+    /* A snapshot that derives from an outdated one is outdated too. */
     if (d->outdated)
-        of.code = of.reach = "???";
+        of.code_digest = TEXT_NONE;
     return of;
 }
 
@@ -155,9 +153,9 @@ static enum status drop_if_replaceable(struct dispatch *d,
     snapshot->found = !whole;
     if (!whole)
         log_snapshot(d, snapshot->sequence, "may be out of date",
-                     "other code stored it, but it is used because events of "
-                     "its stream were deleted; restore them, or raise "
-                     "snapshot.version to do without them");
+                     "other code or an earlier release stored it, but it is "
+                     "used because events of its stream were deleted; restore "
+                     "them, or raise snapshot.version to do without them");
     return STATUS_OK;
 }
 
@@ -238,17 +236,14 @@ static enum status explain_failure(const struct dispatch *d,
                                    struct diag *diag)
 {
     const struct aggregates_options *options = &d->aggregates->options;
-    struct state_table state;
+    const struct state_table state = state_table_of(d->db, options->names);
     bool later = false;
     enum status status = STATUS_OK;
 
     name_event(d, message);
-    if (!declaration_reads(d->declaration, message->type)) {
-        status = state_table_open(&state, d->db, options->names, diag);
-        if (status == STATUS_OK)
-            status = applied_types_is_later(&state, d->declaration,
-                                            message->type, &later, diag);
-    }
+    if (!declaration_reads(d->declaration, message->type))
+        status = applied_types_is_later(&state, d->declaration, message->type,
+                                        &later, diag);
     if (later)
         failure_add(d->failure, "; the scripts that were deployed last have "
                                 "one, so update this host's");

@@ -60,6 +60,19 @@ static void write_accepted(struct buffer *out,
     buffer_append_string(out, "}}");
 }
 
+static struct text digest_of(const struct dispatch *d)
+{
+    const struct declaration *declaration = d->declaration;
+    const struct declaration_field *declared = NULL;
+    char digest[DIGEST_LEN + 1];
+
+    for (size_t i = 0; i < declaration->ncommands; i++)
+        if (text_equal(declaration->commands[i], d->command->name))
+            declared = &declaration->arguments[i];
+    command_digest_compute(&d->id, declared, aggregate_args(d), digest);
+    return arena_copy(&d->aggregates->arena, text_of(digest));
+}
+
 static struct command_result result_of(const struct dispatch *d)
 {
     struct aggregates *a = d->aggregates;
@@ -75,47 +88,18 @@ static struct command_result result_of(const struct dispatch *d)
         .aggregate_id = d->command->id,
         .name = d->command->name,
         .outcome = arena_copy(&a->arena, buffer_text(&a->json)),
+        .digest = a->options.strict ? digest_of(d) : TEXT_NONE,
     };
 }
 
-static struct command_digest digest_of(const struct dispatch *d)
-{
-    const struct declaration *declaration = d->declaration;
-    const struct declaration_field *declared = NULL;
-    struct command_digest digest = {.id = d->id};
-
-    for (size_t i = 0; i < declaration->ncommands; i++)
-        if (text_equal(declaration->commands[i], d->command->name))
-            declared = &declaration->arguments[i];
-    command_digest_compute(&digest, declared, aggregate_args(d));
-    return digest;
-}
-
-static enum status keep_digests(struct dispatch **all, size_t count,
-                                int64_t now, struct diag *diag)
-{
-    struct aggregates *a = all[0]->aggregates;
-    struct command_digest *digests = arena_alloc(&a->arena,
-                                                 count * sizeof(*digests));
-    size_t kept = 0;
-
-    for (size_t i = 0; i < count; i++)
-        if (all[i]->command->has_command_id)
-            digests[kept++] = digest_of(all[i]);
-    return command_digests_write(all[0]->db, a->options.names, digests, kept,
-                                 now, &a->arena, diag);
-}
-
 /* REFUSED if the stored result belongs to other arguments. */
-static enum status check_digest(const struct dispatch *d, struct diag *diag)
+static enum status check_digest(const struct dispatch *d, struct text stored,
+                                struct diag *diag)
 {
-    const struct command_digest digest = digest_of(d);
     char id[UUID_TEXT_LEN + 1];
-    bool differs;
-    enum status status = command_digest_compare(d->db, &digest, &differs, diag);
 
-    if (status != STATUS_OK || !differs)
-        return status;
+    if (stored.data == NULL || text_equal(stored, digest_of(d)))
+        return STATUS_OK;
     uuid_format(&d->id, id);
     diag_set(diag, STATUS_REFUSED,
              "command id %s was used with other arguments already; use a new "
@@ -143,9 +127,7 @@ enum status aggregate_result_keep(struct dispatch **all, size_t count,
     if (status == STATUS_OK)
         status = command_result_write(all[0]->db, a->options.names, results,
                                       kept, now, &a->arena, diag);
-    return status == STATUS_OK && a->options.strict
-               ? keep_digests(all, count, now, diag)
-               : status;
+    return status;
 }
 
 static bool member(struct json_value object, const char *name,
@@ -279,7 +261,7 @@ enum status aggregate_result_find(struct dispatch *d, bool *done,
         return refusal_set(diag, REFUSAL_ID);
     }
     if (a->options.strict)
-        status = check_digest(d, diag);
+        status = check_digest(d, result.digest, diag);
     if (status != STATUS_OK)
         return status;
     *done = d->outcome->repeated = true;

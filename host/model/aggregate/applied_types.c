@@ -53,7 +53,7 @@ enum status applied_types_write(const struct state_table *state,
     size_t nrows;
     enum status status;
 
-    if (!state->writable || count == 0)
+    if (count == 0)
         return STATUS_OK;
     status = applied_types_read(state, &arena, &rows, &nrows, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)

@@ -15,7 +15,6 @@
 
 #include "base/json.h"
 #include "model/field_value.h"
-#include "sql_statements.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -144,75 +143,16 @@ static void add_value(struct walk *w, const struct declaration_field *field,
         add_string(w, field, value);
 }
 
-void command_digest_compute(struct command_digest *digest,
+void command_digest_compute(const struct uuid *id,
                             const struct declaration_field *declared,
-                            struct text args)
+                            struct text args, char out[DIGEST_LEN + 1])
 {
     struct walk w = {.text = BUFFER_EMPTY, .arena = ARENA_EMPTY};
 
     digest_begin(&w.digest);
-    digest_text(&w.digest, (struct text){(const char *)digest->id.bytes,
-                                         sizeof(digest->id.bytes)});
+    digest_text(&w.digest, uuid_bytes(id));
     add_value(&w, declared, json_first(args));
-    digest_end(&w.digest, digest->text);
+    digest_end(&w.digest, out);
     buffer_free(&w.text);
     arena_free(&w.arena);
-}
-
-/* --- storing -------------------------------------------------------------- */
-
-enum { COLUMN_COUNT = 3 };
-
-static const struct db_column COLUMNS[COLUMN_COUNT] = {
-    {"id", DB_UUID, DB_KEY},
-    {"digest", DB_TEXT, DB_SET},
-    {"created_at", DB_TIMESTAMP, DB_SET},
-};
-
-enum status command_digest_compare(struct db *db,
-                                   const struct command_digest *digest,
-                                   bool *differs, struct diag *diag)
-{
-    int64_t one;
-
-    return db_query_int64(db,
-                          SQL(COMMAND_DIGEST_DIFFERS, db_uuid(digest->id),
-                              db_string(digest->text)),
-                          &one, differs, diag);
-}
-
-/* An upsert, because a digest can outlive the earlier result of its id. */
-enum status command_digests_write(struct db *db, const struct names *names,
-                                  const struct command_digest *digests,
-                                  size_t count, int64_t now_us,
-                                  struct arena *arena, struct diag *diag)
-{
-    struct db_value *rows = arena_alloc(arena,
-                                        count * COLUMN_COUNT * sizeof(*rows));
-    struct db_table *table = arena_alloc(arena, sizeof(*table));
-
-    *table = (struct db_table){
-        .name = names->table[TABLE_COMMAND_DIGESTS],
-        .columns = COLUMNS,
-        .ncolumns = COLUMN_COUNT,
-        .origin = DB_HOST,
-    };
-    for (size_t i = 0; i < count; i++) {
-        struct db_value *row = &rows[i * COLUMN_COUNT];
-
-        row[0] = db_uuid(digests[i].id);
-        row[1] = db_text_value(arena_copy(arena, text_of(digests[i].text)));
-        row[2] = db_timestamp(now_us);
-    }
-    return db_queue_bulk(db, DB_UPSERT, table, rows, count, 0, diag);
-}
-
-enum status command_digests_expire(struct db *db, int64_t before_us,
-                                   int64_t limit, int64_t *deleted,
-                                   struct diag *diag)
-{
-    return db_execute(
-        db,
-        SQL(COMMAND_DIGESTS_EXPIRE, db_timestamp(before_us), db_integer(limit)),
-        deleted, diag);
 }

@@ -4,12 +4,13 @@
 #include "base/json_member.h"
 #include "sql_statements.h"
 
-enum { COLUMN_COUNT = 6 };
+enum { COLUMN_COUNT = 7 };
 
 static const struct db_column COLUMNS[COLUMN_COUNT] = {
     {"id", DB_UUID, DB_KEY},           {"aggregate_type", DB_TEXT, DB_SET},
     {"aggregate_id", DB_TEXT, DB_SET}, {"name", DB_TEXT, DB_SET},
     {"outcome", DB_TEXT, DB_SET},      {"created_at", DB_TIMESTAMP, DB_SET},
+    {"digest", DB_TEXT, DB_SET},
 };
 
 void command_result_print_event(struct text aggregate_type,
@@ -40,6 +41,8 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     result->aggregate_id = arena_copy(reading->arena, db_get_text(row, 1));
     result->name = arena_copy(reading->arena, db_get_text(row, 2));
     result->outcome = arena_copy(reading->arena, db_get_text(row, 3));
+    if (!db_is_null(row, 4))
+        result->digest = arena_copy(reading->arena, db_get_text(row, 4));
     return STATUS_OK;
 }
 
@@ -50,7 +53,7 @@ enum status command_result_read(struct db *db, struct arena *arena,
     const struct db_value params[] = {db_uuid(result->id)};
     struct reading reading = {arena, result};
 
-    result->outcome = TEXT_NONE;
+    result->outcome = result->digest = TEXT_NONE;
     return db_rows_each(db, DB_BIND_ALL(SQL_COMMAND_RESULT_READ, params),
                         take_row, &reading, diag);
 }
@@ -80,6 +83,7 @@ enum status command_result_write(struct db *db, const struct names *names,
         row[3] = db_text_value(result->name);
         row[4] = db_text_value(result->outcome);
         row[5] = db_timestamp(now_us);
+        row[6] = db_text_value(result->digest);
     }
     return db_queue_bulk(db, DB_INSERT, table, rows, count, 0, diag);
 }

@@ -20,6 +20,7 @@ struct command_result {
     struct text aggregate_id;
     struct text name;
     struct text outcome; /* JSON; .data is NULL if the id is unknown */
+    struct text digest;  /* see command_digest.h; or TEXT_NONE */
 };
 
 /** Appends the JSON by which an outcome refers to an event. */

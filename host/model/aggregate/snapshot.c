@@ -1,25 +1,24 @@
 /*
- * Stores snapshots, each with a hash of the code that computed it in its id.
+ * Stores snapshots, each with a digest of the code that computed it.
  *
  * Invariant: a write replaces the aggregate's snapshots of its own and earlier
  * versions, never those of later ones. A read sets `other_code` if the stored
- * hash differs from that of the running code. An id without a hash is trusted.
+ * digest is missing or differs from that of the running code.
  *
  * Example: A-7 has a snapshot with a balance of 100. A deployment corrects
- * `apply` to subtract fees, but leaves snapshot.version at 1. The hash differs,
- * so aggregate_load.c applies all events again, and gets 97. With the version
- * alone, commands would keep deciding on the wrong balance.
+ * `apply` to subtract fees, but leaves snapshot.version at 1. The digest
+ * differs, so aggregate_load.c applies all events again, and gets 97. With the
+ * version alone, commands would keep deciding on the wrong balance.
  */
 #include "model/aggregate/snapshot.h"
 
-#include "base/hash.h"
 #include "base/memory.h"
 #include "driver/db/db_sets.h"
 #include "sql_statements.h"
 
 #include <string.h>
 
-enum { COLUMN_COUNT = 7 };
+enum { COLUMN_COUNT = 8 };
 
 static const struct db_column COLUMNS[COLUMN_COUNT] = {
     {"id", DB_UUID, DB_KEY},
@@ -29,6 +28,7 @@ static const struct db_column COLUMNS[COLUMN_COUNT] = {
     {"snapshot_version", DB_INT64, DB_SET},
     {"payload", DB_TEXT, DB_SET},
     {"created_at", DB_TIMESTAMP, DB_SET},
+    {"code_digest", DB_TEXT, DB_SET},
 };
 
 struct snapshot_table {
@@ -129,36 +129,6 @@ static const struct snapshot_table *table_of(const struct snapshots *snapshots,
     return &snapshots->tables[0];
 }
 
-/* A snapshot's id is a version 8 UUID that holds digests of the code, which
- * avoids a new column. Its last bytes are the first ones of snapshot_of.code.
- * Unless WITHOUT_REACH is set, its first bytes are a hash of snapshot_of.reach.
- * The ids of 0.1.0 have version 7 and no digest. */
-enum { CODE_AT = 13, CODE_LEN = 3, REACH_LEN = 4, WITHOUT_REACH = 0x20 };
-
-static struct uuid id_with_code(struct uuid id, const struct snapshot_of *of)
-{
-    const uint32_t reach = hash_fnv1a32(text_of(of->reach));
-
-    for (int i = 0; i < REACH_LEN; i++)
-        id.bytes[i] = (uint8_t)(reach >> 8 * i);
-    id.bytes[6] = (uint8_t)((id.bytes[6] & 0x0F) | 0x80);
-    /* MariaDB's UUID type may refuse 0x80 here */
-    id.bytes[8] = (uint8_t)((id.bytes[8] & ~WITHOUT_REACH) | 0x10);
-    memcpy(id.bytes + CODE_AT, of->code, CODE_LEN);
-    return id;
-}
-
-static bool has_other_code(struct uuid id, const struct snapshot_of *of)
-{
-    const struct uuid own = id_with_code(id, of);
-
-    if (id.bytes[6] >> 4 != 8)
-        return false;
-    return (id.bytes[8] & WITHOUT_REACH) != 0
-               ? memcmp(id.bytes + CODE_AT, own.bytes + CODE_AT, CODE_LEN) != 0
-               : memcmp(id.bytes, own.bytes, REACH_LEN) != 0;
-}
-
 struct reading {
     const struct snapshot_of *of;
     struct arena *arena;
@@ -170,7 +140,6 @@ struct reading {
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct reading *reading = arg;
-    struct uuid id;
     size_t at = 0;
 
     (void)diag;
@@ -179,13 +148,11 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         at++;
     if (at == reading->count)
         return STATUS_OK;
-    if (db_column_type(row, 2) != DB_TEXT)
-        id = db_get_uuid(row, 2);
-    else if (!uuid_parse(db_get_text(row, 2), &id))
-        id = (struct uuid){{0}}; /* a text column may hold a non-UUID */
     reading->found[at] = (struct snapshot){
         .found = true,
-        .other_code = has_other_code(id, reading->of),
+        .other_code = db_is_null(row, 2) ||
+                      !text_equal(db_get_text(row, 2),
+                                  reading->of->code_digest),
         .sequence = db_get_int64(row, 0),
         .state = arena_copy(reading->arena, db_get_text(row, 1)),
     };
@@ -239,13 +206,14 @@ enum status snapshot_write(struct snapshots *snapshots, struct db *db,
     struct db_value *row = arena_alloc(arena, COLUMN_COUNT * sizeof(*row));
     enum status status;
 
-    row[0] = db_uuid(id_with_code(id, of));
+    row[0] = db_uuid(id);
     row[1] = params[0];
     row[2] = params[1];
     row[3] = db_integer(snapshot->sequence);
     row[4] = params[2];
     row[5] = db_text_value(snapshot->state);
     row[6] = db_timestamp(now_us);
+    row[7] = db_text_value(of->code_digest);
     status = db_queue(db, DB_BIND_ALL(&table->forget, params), DB_ANY_ROWS, 0,
                       diag);
     if (status != STATUS_OK)

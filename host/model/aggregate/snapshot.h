@@ -26,13 +26,12 @@ struct snapshot_of {
     struct text aggregate_type;
     struct text aggregate_id;
     int version;
-    const char *code;  /* the digest that 0.4.0 compares */
-    const char *reach; /* declaration.state_reach */
+    struct text code_digest; /* TEXT_NONE writes a snapshot of unknown code */
 };
 
 struct snapshot {
     bool found;
-    bool other_code;   /* known to be written by different code */
+    bool other_code;   /* not known to be written by this code */
     int64_t sequence;  /* sequence number of the last event in the state */
     struct text state; /* JSON; lives in the arena */
 };

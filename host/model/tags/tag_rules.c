@@ -391,7 +391,7 @@ static void plan_spelling(struct change *c, const struct event_tag *tag)
         .type = TEXT_LITERAL(TAG_SPELLING_TYPE),
         .name = tag->tag,
         .paths = tag->spelling,
-        .pending_tag = TEXT_LITERAL(TAG_SPELLING_PENDING),
+        .pending_tag = TEXT_LITERAL(""),
         .indexed_to = INT64_MAX,
     };
 
@@ -445,18 +445,6 @@ static enum status write_key(const struct tag_index *index, struct diag *diag)
         index, DB_UPSERT, &(struct tag_rules){.items = &row, .count = 1}, diag);
 }
 
-static enum status write_spellings(struct change *c, struct diag *diag)
-{
-    struct tag_rows pending = {.arena = &c->arena};
-    enum status status = tag_rules_write(c->index, DB_UPSERT, &c->spellings,
-                                         diag);
-
-    tag_rows_add(&pending, TEXT_LITERAL(TAG_SPELLING_PENDING), INT64_MAX);
-    return status == STATUS_OK ? event_tags_write(c->index->store, c->index->db,
-                                                  DB_UPSERT, &pending, diag)
-                               : status;
-}
-
 /* Events that were written without the trigger are in no index. */
 static enum status restart_all(struct change *c, struct diag *diag)
 {
@@ -490,7 +478,7 @@ static enum status declare(struct change *c, struct diag *diag)
     if (status == STATUS_OK && *event_tags_key(index->store) == '\0')
         status = write_key(index, diag);
     if (status == STATUS_OK && c->spellings.count > 0)
-        status = write_spellings(c, diag);
+        status = tag_rules_write(index, DB_UPSERT, &c->spellings, diag);
     return status == STATUS_OK
                ? tag_rules_write(index, DB_UPSERT, &c->written, diag)
                : status;
@@ -530,8 +518,7 @@ static enum status commit(struct change *c, struct diag *diag)
 /* After the last rule is pruned, the trigger is missing on purpose. */
 static bool needs_repair(const struct change *c)
 {
-    return c->triggers.state != TAG_TRIGGER_SOUND && c->triggers.repairable &&
-           c->stored.count > 0;
+    return c->triggers.state != TAG_TRIGGER_SOUND && c->stored.count > 0;
 }
 
 enum status tag_rules_change(const struct tag_index *index, enum tag_change how,

@@ -10,16 +10,14 @@
  *   derived                a query computes the tag from such a value
  *   other                  only other arguments of its decisions change
  *
- * It is stored as a rule of the type TAG_SPELLING_TYPE with a pending event.
- * Moontide 0.3.0 knows no such type, so it refuses to decide by the tag.
+ * It is stored as a rule of the type TAG_SPELLING_TYPE.
  */
 #ifndef HOST_MODEL_TAGS_TAG_SPELLING_H
 #define HOST_MODEL_TAGS_TAG_SPELLING_H
 
 #include "model/tags/tag_rules.h"
 
-#define TAG_SPELLING_TYPE    "(strict = true)"
-#define TAG_SPELLING_PENDING "!strict"
+#define TAG_SPELLING_TYPE "(strict = true)"
 
 /* Both return a borrowed spelling, which is empty if the tag has none. */
 struct text tag_spelling_declared(const struct event_types *types,

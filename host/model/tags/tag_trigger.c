@@ -1,12 +1,12 @@
 #include "model/tags/tag_trigger.h"
 
+#include "base/json.h"
 #include "base/refusal.h"
 #include "store/schema/state_table.h"
 #include "store/topic/high_water_mark.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #define KIND "tag-trigger"
 
@@ -24,20 +24,30 @@ struct surveying {
     struct tag_trigger_survey *survey;
 };
 
+static int64_t number_of(const char *json, const char *name)
+{
+    struct json_value value;
+    int64_t number;
+
+    return json_find(json_first(text_of(json)), text_of(name), &value) &&
+                   json_decode_int64(value, &number)
+               ? number
+               : 0;
+}
+
 static enum status read_seal(const struct surveying *s, const char *table,
                              struct seal *seal, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     const char *value;
-    char *rest;
     enum status status = state_table_get(&s->state, KIND, table, "", &arena,
                                          &value, diag);
 
     *seal = (struct seal){0, 0};
-    if (status == STATUS_OK && value != NULL) {
-        seal->version = strtoll(value, &rest, 10);
-        seal->position = strtoll(rest, NULL, 10);
-    }
+    if (status == STATUS_OK && value != NULL &&
+        json_check(text_of(value), NULL, NULL) == STATUS_OK)
+        *seal = (struct seal){number_of(value, "version"),
+                              number_of(value, "position")};
     arena_free(&arena);
     return status;
 }
@@ -45,12 +55,12 @@ static enum status read_seal(const struct surveying *s, const char *table,
 static enum status write_seal(const struct surveying *s, const char *table,
                               int64_t version, struct diag *diag)
 {
-    char value[48];
+    char value[80];
 
-    snprintf(value, sizeof(value), "%" PRId64 " %" PRId64, version, s->mark);
-    return s->state.writable
-               ? state_table_put(&s->state, KIND, table, "", value, diag)
-               : STATUS_OK;
+    snprintf(value, sizeof(value),
+             "{\"version\":%" PRId64 ",\"position\":%" PRId64 "}", version,
+             s->mark);
+    return state_table_put(&s->state, KIND, table, "", value, diag);
 }
 
 static enum tag_trigger_state judge(const struct tag_trigger *trigger,
@@ -78,8 +88,6 @@ static void note(struct surveying *s, const char *table,
     }
     if (sound_to < survey->sound_to)
         survey->sound_to = sound_to;
-    if (state == TAG_TRIGGER_CHANGED && !s->state.writable)
-        survey->repairable = false;
 }
 
 static enum status survey_table(struct surveying *s, size_t table,
@@ -120,16 +128,17 @@ enum status tag_trigger_survey(const struct tag_index *index,
                                struct tag_trigger_survey *survey,
                                struct diag *diag)
 {
-    struct surveying s = {.index = index, .action = action, .survey = survey};
+    struct surveying s = {.index = index,
+                          .action = action,
+                          .state = state_table_of(index->db, index->names),
+                          .survey = survey};
     struct high_water_mark mark = {0};
-    enum status status;
+    enum status status = STATUS_OK;
 
-    *survey = (struct tag_trigger_survey){.sound_to = INT64_MAX,
-                                          .repairable = true};
+    *survey = (struct tag_trigger_survey){.sound_to = INT64_MAX};
     if (!event_tags_by_trigger(index->db))
         return STATUS_OK;
-    status = state_table_open(&s.state, index->db, index->names, diag);
-    if (status == STATUS_OK && action != TAG_TRIGGER_READ)
+    if (action != TAG_TRIGGER_READ)
         status = high_water_mark_read(index->db, TOPIC_EVENT_STORE, &mark,
                                       diag);
     s.mark = mark.mark;

@@ -5,8 +5,7 @@
  * MOONTIDE_STATE has a seal per event table: the version of its trigger, and a
  * position up to which that version was in place. Disabling or replacing the
  * trigger changes its version, so the events after that position are indexed
- * again. Without the table, all events are, if tag_trigger_read.sql notices the
- * change.
+ * again.
  */
 #ifndef HOST_MODEL_TAGS_TAG_TRIGGER_H
 #define HOST_MODEL_TAGS_TAG_TRIGGER_H
@@ -24,7 +23,6 @@ struct tag_trigger_survey {
     enum tag_trigger_state state; /* the worst of all tables */
     const char *table;            /* the table that has this state */
     int64_t sound_to;             /* the index has the events up to here */
-    bool repairable;              /* by this user */
 };
 
 enum tag_trigger_action {

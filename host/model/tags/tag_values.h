@@ -1,7 +1,7 @@
 /*
  * Tag values -- compares the tags that are declared as timestamps, times, UUIDs
  * or decimals by value. The index lists such an event under its exact text, for
- * older programs, and under its canonical text.
+ * scripts that declare no such type, and under its canonical text.
  */
 #ifndef HOST_MODEL_TAGS_TAG_VALUES_H
 #define HOST_MODEL_TAGS_TAG_VALUES_H

@@ -4,7 +4,6 @@
 #include "base/backoff.h"
 #include "base/memory.h"
 #include "base/sizes.h"
-#include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
 #include "model/saga/saga_problem.h"
 #include "model/saga/saga_retention.h"
@@ -18,18 +17,6 @@ static enum status captured_events(struct cleanup_batch *b, struct diag *diag)
                          b->cleanup->last, &b->more, diag);
 }
 
-/* Digests may remain from a time when the application was strict. */
-static enum status command_digests(struct cleanup_batch *b, int64_t before,
-                                   struct diag *diag)
-{
-    int64_t deleted = 0;
-    const enum status status = command_digests_expire(
-        b->app->db, before, SIZE(CLEANUP_BATCH), &deleted, diag);
-
-    b->more |= deleted >= SIZE(CLEANUP_BATCH);
-    return status;
-}
-
 static enum status command_results(struct cleanup_batch *b, struct diag *diag)
 {
     int64_t clock, deleted = 0;
@@ -40,9 +27,7 @@ static enum status command_results(struct cleanup_batch *b, struct diag *diag)
                                         clock - b->settings->commands_keep_us,
                                         SIZE(CLEANUP_BATCH), &deleted, diag);
     b->more = deleted >= SIZE(CLEANUP_BATCH);
-    return status == STATUS_OK
-               ? command_digests(b, clock - b->settings->commands_keep_us, diag)
-               : status;
+    return status;
 }
 
 static enum status completed_sagas(struct cleanup_batch *b, struct diag *diag)

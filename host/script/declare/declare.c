@@ -363,8 +363,6 @@ static void take_aggregate(struct declare_build *b, size_t index)
     d->snapshot_every = declare_integer(b, b->at, "snapshot_every");
     d->snapshot_version = (int)declare_integer(b, b->at, "snapshot_version");
     d->state_reach = declare_text(b, "state_reach").data;
-    if (d->snapshot_every > 0)
-        fingerprint_compute_apply(b->L, d, b->code);
 }
 
 static void take_route(const struct declare_build *b)

@@ -357,55 +357,6 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
     compute_own_code(L, declaration, code, set);
 }
 
-/* Pops a value. If it is a function that was not seen yet, adds it to the
- * digest, with the functions that it refers to. */
-static void add_closure(lua_State *L, struct digest *digest, int seen)
-{
-    int at = lua_gettop(L), reference;
-
-    luaL_checkstack(L, 4, "apply");
-    lua_pushvalue(L, at);
-    lua_rawget(L, seen);
-    if (lua_isfunction(L, at) && lua_isnil(L, -1)) {
-        lua_Debug info;
-
-        lua_pushvalue(L, at);
-        lua_pushboolean(L, 1);
-        lua_rawset(L, seen);
-        lua_pushvalue(L, at);
-        if (lua_getinfo(L, ">S", &info) != 0 &&
-            source_set_text(script_state_of(L)->sources, info.source + 1)
-                    .data != NULL) {
-            lua_pushvalue(L, at);
-            reference = luaL_ref(L, LUA_REGISTRYINDEX);
-            add_function(L, digest, reference);
-            luaL_unref(L, LUA_REGISTRYINDEX, reference);
-            for (int i = 1; lua_getupvalue(L, at, i) != NULL; i++)
-                add_closure(L, digest, seen);
-        }
-    }
-    lua_settop(L, at - 1);
-}
-
-void fingerprint_compute_apply(lua_State *L, struct declaration *declaration,
-                               const struct declare_code *code)
-{
-    int seen = lua_gettop(L) + 1;
-    struct digest digest;
-
-    lua_newtable(L);
-    digest_begin(&digest);
-    lua_rawgeti(L, LUA_REGISTRYINDEX, code->initial);
-    add_closure(L, &digest, seen);
-    for (size_t i = 0; i < declaration->ntypes; i++) {
-        digest_text(&digest, declaration->types[i]);
-        lua_rawgeti(L, LUA_REGISTRYINDEX, code->handlers[i]);
-        add_closure(L, &digest, seen);
-    }
-    lua_pop(L, 1);
-    end_part(&digest, declaration, FINGERPRINT_CODE);
-}
-
 /* Adds the module that a `require` inside a function will load. `lexer` is
  * after that word. For a computed name, adds the whole file instead. */
 static void add_required(const struct script_state *state,

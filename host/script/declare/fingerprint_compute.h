@@ -34,12 +34,6 @@ void fingerprint_compute_sources(struct declaration *declaration);
 void fingerprint_compute_table(const struct declaration *declaration,
                                char shape[FINGERPRINT_PART_MAX + 1]);
 
-/** Fills only the code part of the fingerprint: a digest of an aggregate's
- * `initial` and `apply` functions, and of the local functions that they
- * call. */
-void fingerprint_compute_apply(lua_State *L, struct declaration *declaration,
-                               const struct declare_code *code);
-
 /** A Lua function for declare_digest.lua. For a function of the application, it
  * returns the digest of its code, its tokens, its upvalues by name, its
  * globals and the names of its parameters; for another function, nothing. For a

@@ -1,6 +1,5 @@
 #include "store/source/source_store.h"
 
-#include "store/schema/schema.h"
 #include "store/schema/state_table.h"
 
 #include <stdio.h>
@@ -70,13 +69,8 @@ enum status source_store_read(struct db *db, const struct names *names,
 {
     const struct db_table table = table_of(names);
     const struct text key = text_of(topic);
-    bool there = false;
-    enum status status = schema_has_table(db, names, TABLE_SOURCES, &there,
-                                          diag);
 
     *stored = (struct source_stored){.mark = 0};
-    if (status != STATUS_OK || !there)
-        return status;
     return db_lookup(db, &table, &key, 1, take_row, stored, diag);
 }
 
@@ -121,15 +115,13 @@ enum status source_store_read_notes(struct db *db, const struct names *names,
                                     struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
+    const struct state_table state = state_table_of(db, names);
     struct state_row *rows = NULL;
     size_t count = 0;
-    enum status status = state_table_open(&state, db, names, diag);
+    const enum status status = state_table_list(&state, NOTE_KIND, topic,
+                                                &arena, &rows, &count, diag);
 
     *notes = (struct source_notes){.lineage = 0};
-    if (status == STATUS_OK)
-        status = state_table_list(&state, NOTE_KIND, topic, &arena, &rows,
-                                  &count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const struct text value = text_of(rows[i].value);
 
@@ -164,12 +156,9 @@ enum status source_store_write_notes(struct db *db, const struct names *names,
                                      const struct source_notes *notes,
                                      struct diag *diag)
 {
-    struct state_table state;
-    enum status status = state_table_open(&state, db, names, diag);
+    const struct state_table state = state_table_of(db, names);
+    enum status status = db_begin(db, diag);
 
-    if (status != STATUS_OK || !state.writable)
-        return status;
-    status = db_begin(db, diag);
     if (status == STATUS_OK)
         status = put_note(&state, topic, "lineage", notes->lineage, diag);
     if (status == STATUS_OK)

@@ -16,7 +16,6 @@ struct source_stored {
     struct source_anchor anchor;
 };
 
-/** A missing table counts as empty. */
 enum status source_store_read(struct db *db, const struct names *names,
                               const char *topic, struct source_stored *stored,
                               struct diag *diag) MUST_CHECK;
@@ -33,7 +32,7 @@ enum status source_store_write(struct db *db, const struct names *names,
                                const struct source_stored *stored,
                                struct diag *diag) MUST_CHECK;
 
-/** The values that are kept in the optional state table. 0 is unknown. */
+/** The values that are kept in MOONTIDE_STATE. 0 is unknown. */
 struct source_notes {
     int64_t lineage; /* see struct source_anchor */
     int64_t saw_all; /* see source_inspect_visibility */
@@ -45,8 +44,7 @@ enum status source_store_read_notes(struct db *db, const struct names *names,
                                     struct source_notes *notes,
                                     struct diag *diag) MUST_CHECK;
 
-/** Writes the known values, in a transaction of its own. Does nothing if the
- * state table cannot be written. */
+/** Writes the known values, in a transaction of its own. */
 enum status source_store_write_notes(struct db *db, const struct names *names,
                                      const char *topic,
                                      const struct source_notes *notes,

@@ -263,7 +263,6 @@ describe("the manual's page of codes", function()
     covered.arguments = true -- spec/model/decision_parameter_spec.lua has a database of 0.4.0
     covered["failing-commands"], covered["past-events"], covered["step-payload"] = true, true, true -- stranded_spec.lua
     covered["kept-table"] = true -- rollback_work_spec.lua deploys three times
-    covered["query-warning"] = true -- only on SQLite: spec/feature/query/values_spec.lua
     covered.repeats = true -- held_return_spec.lua deploys four times
     covered.inputs = true -- inputs_spec.lua changes a setting and another file
     covered["shared-table"] = true -- prefixes_spec.lua has two applications

@@ -44,8 +44,8 @@ dialect.each(function(database)
       end
       app.db:execute [[DELETE FROM EVENT_STORE
         WHERE global_position > 6 OR id IN (SELECT event_id FROM MOONTIDE_ARCHIVED_EVENTS)]]
-      app.db:execute "DROP TABLE IF EXISTS MOONTIDE_ERASURES"
-      app.db:execute "DROP TABLE IF EXISTS MOONTIDE_ERASED_EVENTS"
+      app.db:execute "DELETE FROM MOONTIDE_ERASURES"
+      app.db:execute "DELETE FROM MOONTIDE_ERASED_EVENTS"
     end
 
     local function assert_whole(events)

@@ -5,14 +5,13 @@ local process = require "spec.support.process"
 -- key:    the id of a stream, read model, saga or row. It cannot be erased, and is reported at the row that it names.
 -- host:   only the host and the scripts supply it: names, states, positions, code locations and digests.
 local TABLES = {
-  aggregate_snapshots = { erased = "payload", key = "aggregate_id", host = "aggregate_type" },
+  aggregate_snapshots = { erased = "payload", key = "aggregate_id", host = "aggregate_type code_digest" },
   archived_events = { erased = "digest" },
   archived_types = { host = "aggregate_type event_type tag_rules" },
   archives = { host = "file state digest" },
   call_keys = { host = "calls" },
   closed_streams = { key = "aggregate_id", host = "aggregate_type" },
-  command_digests = { erased = "digest" },
-  command_results = { erased = "outcome aggregate_id", host = "aggregate_type name" },
+  command_results = { erased = "outcome aggregate_id digest", host = "aggregate_type name" },
   consumer_checkpoints = { host = "source_name" },
   consumer_skipped_messages = { erased = "resolved_key", host = "source_name" },
   consumer_undelivered_messages = { erased = "resolved_key failure_reason message_copy", host = "source_name status" },

@@ -70,9 +70,9 @@ dialect.each(function(database)
     rig.host:emit("Called", { customer = "C-1", name = "Ann" })
     rig.host:forget "C-1"
     rig:run()
-    assert.equal(1, rig.app:count "MOONTIDE_COMMAND_DIGESTS")
+    assert.equal(1, rig.app:count "COMMAND_RESULTS WHERE digest IS NOT NULL")
     rig.app:ok("forget", "--resume")
-    assert.same({ 0, {} }, { rig.app:count "MOONTIDE_COMMAND_DIGESTS", holders(rig, "Ann") })
+    assert.same({ 0, {} }, { rig.app:count "COMMAND_RESULTS WHERE digest IS NOT NULL", holders(rig, "Ann") })
   end)
 
   it("reports a job request of the subject that has values of its own", function()

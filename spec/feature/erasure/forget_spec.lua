@@ -296,11 +296,9 @@ dialect.each(function(database)
     assert.same({ "read-models strict -" }, summary(host:forget("C-1", { dry_run = true }).obstacles))
   end)
 
-  it("still refuses a changed event that was not erased, also without the optional table #slow", function()
+  it("still refuses a changed event that was not erased #slow", function()
     start()
     rig.app:append { { id = "e-1", payload = "1" } }
-    assert.matches("with a different payload", rig.app:refuses({ { id = "e-1", payload = "2" } }, 3))
-    rig.app.db:execute "DROP TABLE MOONTIDE_ERASED_EVENTS"
     assert.matches("with a different payload", rig.app:refuses({ { id = "e-1", payload = "2" } }, 3))
   end)
 

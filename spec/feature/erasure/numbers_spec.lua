@@ -102,7 +102,7 @@ dialect.each(function(database)
     place("1", 2, "Ann")
     place("2", 1, "Bob")
     rig.host:forget "2"
-    assert.equal(1, rig.app:count "MOONTIDE_COMMAND_DIGESTS")
+    assert.equal(1, rig.app:count "COMMAND_RESULTS WHERE digest IS NOT NULL")
     assert.error_matches(function() place("2", 1, "Eve") end, "arguments")
   end)
 

@@ -175,6 +175,26 @@ dialect.only("postgres", function(database)
       app:fails(3, "rebuild", "people", "--rollback", url):lower())
   end)
 
+  it("is refused by name if it lacks a privilege on a table of an unused feature", function()
+    app = new_app(database)
+    app:append { named("C-1", "Ann") }
+    app:ok("run", "--until-idle")
+    local role = "eraser_" .. app.db:value "SELECT md5(current_database() || current_schema())"
+    app.db:execute((([[CREATE ROLE @ LOGIN; GRANT USAGE ON SCHEMA # TO @; GRANT ALL ON ALL TABLES IN SCHEMA # TO @;
+      GRANT ALL ON ALL SEQUENCES IN SCHEMA # TO @]]):gsub("[@#]",
+      { ["@"] = role, ["#"] = app.db:value "SELECT current_schema()" })))
+    finally(function() app.db:execute(("DROP OWNED BY %s; DROP ROLE %s"):format(role, role)) end)
+    local url = "--database=" .. app.db.url:gsub("//[^@/]*@", "//" .. role .. "@")
+    for name, right in pairs { moontide_saga_rounds = "update", moontide_schedules = "update",
+      moontide_call_keys = "select", moontide_inbox = "select", moontide_job_uniques = "delete" } do
+      app.db:execute(("REVOKE %s ON %s FROM %s"):format(right, name, role))
+      assert.matches(("grant %s on %%S*%s "):format(right, name), app:fails(3, "forget", "C-1", url):lower())
+      app.db:execute(("GRANT %s ON %s TO %s"):format(right, name, role))
+    end
+    assert.equal(0, app:count "MOONTIDE_ERASURES")
+    app:ok("forget", "C-1", url)
+  end)
+
   it("removes erased values from the planner's statistics, also after an interrupted run #slow", function()
     app = new_app(database)
     local function sampled(name)

@@ -232,9 +232,6 @@ dialect.servers(function(database)
     assert.is_false((append("Other", original)))
     local events = app:events("--type", "Named")
     assert.same({ 1, "(erased)" }, { #events, events[1].payload.name })
-
-    app.db:execute "DROP TABLE MOONTIDE_ERASED_EVENTS"
-    assert.matches("use a new id", select(2, append("Named", original)))
   end)
 end)
 

@@ -190,13 +190,15 @@ dialect.only("sqlite", function(database)
     assert.matches("2 successes", app:expect(0, "test").out)
   end)
 
-  it("warns of a word in double quotes that names no column", function()
+  it("refuses a word in double quotes that names no column", function()
     local rig = kit.start(database, MODELS:format [[
       moontide.query "right" { sql = 'SELECT "n" AS "v" FROM "orders" ORDER BY "v"', fields = { v = t.text() } },
       moontide.query "wrong" { sql = 'SELECT "nett" AS v FROM orders', fields = { v = t.text() } }]])
     finally(function() rig:close() end)
-    local changes = rig.app:json("plan").changes
-    assert.same({ 1, "query-warning" }, { #changes, changes[1].change })
+    local changes = require("spec.support.application").json.decode(rig.app:moontide("plan", "--json").out).changes
+    assert.same({ 1, "query" }, { #changes, changes[1].change })
     assert.matches("query 'wrong' .* no such column: nett", changes[1].message)
+    assert.error_matches(function() rig.host:run_query "wrong" end, "no such column: nett")
+    assert.same({}, rig.host:run_query "right")
   end)
 end)

@@ -66,7 +66,6 @@ enum verdict {
     X(ARGUMENTS, "arguments", WARN, ACCEPT)                                    \
     X(REMOVED_TAG, "removed-tag", ALLOW, ALLOW)                                \
     X(QUERY, "query", WARN, ACCEPT)                                            \
-    X(QUERY_WARNING, "query-warning", WARN, WARN)                              \
     X(SCHEDULE, "schedule", ALLOW, ALLOW)                                      \
     X(OUTBOX, "outbox", WARN, WARN)                                            \
     X(WEBHOOK, "webhook", WARN, WARN)                                          \

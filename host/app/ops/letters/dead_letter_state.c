@@ -285,11 +285,7 @@ static enum status write_events(struct dead_letter_rows *s, struct buffer *out,
     buffer_append_string(out, "  },\n");
     if (status != STATUS_OK || !mentions(s, "command_id"))
         return status;
-    status = add_table(s, s->app->db, names->table[TABLE_COMMAND_RESULTS],
-                       ROWS_RESULTS, diag);
-    if (status != STATUS_OK || !script_is_strict(s->app->script))
-        return status;
-    return add_table(s, s->app->db, names->table[TABLE_COMMAND_DIGESTS],
+    return add_table(s, s->app->db, names->table[TABLE_COMMAND_RESULTS],
                      ROWS_RESULTS, diag);
 }
 

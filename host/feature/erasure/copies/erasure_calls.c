@@ -2,7 +2,6 @@
 
 #include "app/call_connection.h"
 #include "sql_statements.h"
-#include "store/schema/rights.h"
 
 static enum status warn(struct erasure_work *work, struct db *db,
                         const char *name, struct diag *diag)
@@ -45,17 +44,8 @@ static void warn_of_file(struct erasure_work *work)
 
 enum status erasure_calls_warn(struct erasure_work *work, struct diag *diag)
 {
-    struct application *app = work->app;
-    const char *table = app->settings->names.table[TABLE_CALL_KEYS];
-    bool exists = false, readable = false;
-    enum status status;
-
     if (work->nevent_ids == 0)
         return STATUS_OK;
     warn_of_file(work);
-    status = erasure_work_has_table(work, table, &exists, diag);
-    if (status == STATUS_OK && exists)
-        status = rights_held(app->db, table, RIGHT_SELECT, &readable, diag);
-    return status == STATUS_OK && readable ? warn(work, app->db, NULL, diag)
-                                           : status;
+    return warn(work, work->app->db, NULL, diag);
 }

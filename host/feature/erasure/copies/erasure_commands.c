@@ -2,7 +2,6 @@
 
 #include "model/aggregate/command_results.h"
 #include "sql_statements.h"
-#include "store/schema/rights.h"
 
 #define ERASED_REJECTION "{\"rejected\":{\"reason\":\"(erased)\"}}"
 
@@ -47,34 +46,15 @@ static enum status delete_digests(struct erasure_work *work,
                                   struct text subject, struct diag *diag)
 {
     struct application *app = work->app;
-    const char *table = app->settings->names.table[TABLE_COMMAND_DIGESTS];
+    const char *table = app->settings->names.table[TABLE_COMMAND_RESULTS];
     const struct erasure_topic *topic = erasure_work_topic(work,
                                                            TOPIC_EVENT_STORE);
     struct text *events = arena_alloc(&work->arena,
                                       topic->count * sizeof(*events) + 1);
     struct buffer event = BUFFER_EMPTY;
     int64_t count = 0;
-    bool exists = false, held = false;
-    enum status status = erasure_work_has_table(work, table, &exists, diag);
+    enum status status;
 
-    if (status == STATUS_OK && exists)
-        status = rights_held(app->db, table, RIGHT_SELECT | RIGHT_DELETE, &held,
-                             diag);
-    if (status != STATUS_OK || !exists)
-        return status;
-    /* Only strict commands require these privileges. */
-    if (!held) {
-        erasure_report_add(
-            work->report, &work->report->warnings,
-            &(struct erasure_entry){
-                .place = "command-results",
-                .table = table,
-                .reason =
-                    "the user lacks SELECT or DELETE on the table; if commands "
-                    "have run under `strict`, empty it as its owner"},
-            TEXT_NONE);
-        return STATUS_OK;
-    }
     for (size_t i = 0; i < topic->count; i++) {
         const struct message *message = &topic->changes[i].before;
 
@@ -91,7 +71,7 @@ static enum status delete_digests(struct erasure_work *work,
                             own_types(work, subject),
                             db_integer(!erasure_work_is_number(subject))),
                         &count, diag);
-    erasure_work_erased(work, "command-results", table, NULL, count);
+    erasure_work_erased(work, "command-digests", table, NULL, count);
     return status;
 }
 

@@ -6,7 +6,6 @@
 #include "model/aggregate/aggregate.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
-#include "store/schema/rights.h"
 
 #define COLUMNS_MAX 4
 #define LINKS_MAX   3
@@ -237,18 +236,7 @@ static enum status read_rows(struct search *s, struct diag *diag)
                             ? *db_sql_of(work->app->db, place->statement)
                             : erasure_work_sql(work, place->statement,
                                                s->table);
-    bool exists = true;
-    enum status status = place->table >= TABLE_FIRST_OPTIONAL
-                             ? erasure_work_has_table(work, s->table, &exists,
-                                                      diag)
-                             : STATUS_OK;
 
-    /* These privileges are optional. The final search reports what is left. */
-    if (status == STATUS_OK && exists && place->table == TABLE_SAGA_ROUNDS)
-        status = rights_held(work->app->db, s->table,
-                             RIGHT_SELECT | RIGHT_UPDATE, &exists, diag);
-    if (status != STATUS_OK || !exists)
-        return status;
     sql.large = true;
     return db_rows_each(work->app->db, DB_BIND_N(&sql, params, place->nparams),
                         take_row, s, diag);

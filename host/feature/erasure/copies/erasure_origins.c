@@ -57,17 +57,13 @@ static enum status add_owners(struct saga_search *s, size_t first,
     struct application *app = work->app;
     const struct erasure_ids *ids = &work->sagas;
     const size_t end = ids->count;
-    bool exists = false;
     enum status status = STATUS_OK;
 
-    if (s->saga->nassociations > 0 && end > first)
-        status = erasure_work_has_table(
-            work, app->settings->names.table[TABLE_SAGA_ASSOCIATIONS], &exists,
-            diag);
     /* Other people's events may arrive by values that are not known here. */
     s->origin = ORIGIN_KNOWN | ORIGIN_PERSONAL | ORIGIN_SHARED;
     for (size_t a = 0;
-         status == STATUS_OK && exists && a < s->saga->nassociations; a++) {
+         status == STATUS_OK && end > first && a < s->saga->nassociations;
+         a++) {
         const struct declaration_association *rule = &s->saga->associations[a];
         const size_t skip = rule->prefix.len;
         struct text *values = arena_alloc(&work->arena,

@@ -149,10 +149,23 @@ static void add_column(struct erasure_table *t,
         t->columns[t->ncolumns++] = column;
 }
 
+static bool is_hosts(const struct names *names, const char *name)
+{
+    for (size_t i = 0; i < names_tables(names); i++) {
+        enum table_id like;
+        const char *table = names_table(names, i, &like);
+
+        if (table != NULL && strcasecmp(table, name) == 0)
+            return true;
+    }
+    return false;
+}
+
 /* `declared` has the columns in use, or is NULL if all are. */
 static enum status add(struct listing *l, struct erasure_table t,
                        const struct db_shape *declared, struct diag *diag)
 {
+    const struct names *names = &l->work->app->settings->names;
     struct erasure_tables *tables = l->tables;
     struct arena *arena = &l->work->arena;
     struct db_shape shape;
@@ -164,6 +177,12 @@ static enum status add(struct listing *l, struct erasure_table t,
             return STATUS_OK;
     status = db_describe_table(l->work->app->db, t.name, arena, &shape, &exists,
                                diag);
+    /* MariaDB hides a table on which the user has no privilege. */
+    if (status == STATUS_OK && !exists && is_hosts(names, t.name))
+        return diag_set(diag, STATUS_REFUSED,
+                        "table %s is missing or hidden from the database "
+                        "user; grant the privileges of an eraser",
+                        t.name);
     if (status != STATUS_OK || !exists)
         return status;
     t.layout = l->layout;
@@ -174,11 +193,10 @@ static enum status add(struct listing *l, struct erasure_table t,
     for (size_t r = 0; r < ROLE_COUNT; r++)
         if (t.ncolumns == 0 || (t.layout->roles[r] != NULL && t.roles[r] < 0))
             return STATUS_OK; /* it only resembles such a table */
-    status = rights_held(l->work->app->db, t.name, RIGHT_SELECT, &t.readable,
-                         diag);
-    /* Only calls require a privilege on the rounds. */
-    t.alien |= !t.readable && t.layout->table == TABLE_SAGA_ROUNDS &&
-               !erasure_work_has_calls(l->work->app->script, NULL);
+    t.readable = is_hosts(names, t.name);
+    if (!t.readable)
+        status = rights_held(l->work->app->db, t.name, RIGHT_SELECT,
+                             &t.readable, diag);
     tables->items = arena_grow(arena, tables->items, tables->count, sizeof(t));
     tables->items[tables->count++] = t;
     return status;
@@ -272,30 +290,16 @@ static enum status add_recorded(struct listing *l, struct diag *diag)
     struct application *app = l->work->app;
     struct manifest stored = {.count = 0};
     const size_t len = strlen(MANIFEST_TABLE);
-    struct state_table state;
-    enum status status = state_table_open(&state, app->db,
-                                          &app->settings->names, diag);
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
+    enum status status = manifest_read(&state, &l->work->arena, &stored, diag);
 
-    if (status == STATUS_OK)
-        status = manifest_read(&state, &l->work->arena, &stored, diag);
     for (size_t i = 0; status == STATUS_OK && i < stored.count; i++)
         if (strncmp(stored.entries[i].key, MANIFEST_TABLE, len) == 0)
             status = add(
                 l, (struct erasure_table){.name = stored.entries[i].key + len},
                 &(struct db_shape){.ncolumns = 0}, diag);
     return status;
-}
-
-static bool is_hosts(const struct names *names, const char *name)
-{
-    for (size_t i = 0; i < names_tables(names); i++) {
-        enum table_id like;
-        const char *table = names_table(names, i, &like);
-
-        if (table != NULL && strcasecmp(table, name) == 0)
-            return true;
-    }
-    return false;
 }
 
 /* Each kind has a column by which the catalog finds its tables. */

@@ -59,7 +59,7 @@ struct erasure_table {
     const struct event_type *type; /* if the owner is one */
     bool cleans;                   /* the owner handles subject.Forgotten */
     bool alien;                    /* it may be another application's */
-    bool readable;
+    bool readable;                 /* always true for a table of the host */
     struct erasure_column *columns;
     size_t ncolumns;
     int roles[ROLE_COUNT]; /* indexes in `columns`, or -1 */

@@ -1,7 +1,6 @@
 #include "feature/erasure/copies/erasure_texts.h"
 
 #include "sql_statements.h"
-#include "store/schema/rights.h"
 
 struct place {
     const char *word;
@@ -108,22 +107,8 @@ static enum status delete_uniques(struct search *s, struct diag *diag)
 
 static enum status redact_place(struct search *s, struct diag *diag)
 {
-    struct erasure_work *work = s->work;
-    bool exists = false, held = false;
-    enum status status;
-
-    if (work->values->count == 0)
-        return STATUS_OK;
-    status = erasure_work_has_table(work, s->table, &exists, diag);
-    if (status == STATUS_OK && exists)
-        status = rights_held(work->app->db, s->table,
-                             RIGHT_SELECT | RIGHT_UPDATE, &held, diag);
-    if (status == STATUS_OK && exists && !held)
-        erasure_work_unclear(work, s->place->word, s->table, NULL,
-                             "the user lacks SELECT or UPDATE on the table; "
-                             "check its texts yourself");
-    if (status == STATUS_OK && held)
-        status = read_rows(s, diag);
+    const enum status status = s->work->values->count > 0 ? read_rows(s, diag)
+                                                          : STATUS_OK;
 
     if (status != STATUS_OK || s->count == 0)
         return status;

@@ -7,8 +7,7 @@
 
 #include "feature/erasure/erasure_work.h"
 
-/** Call it after erasure_copies_redact, which releases unique texts. A table
- * for which the user lacks privileges is reported. */
+/** Call it after erasure_copies_redact, which releases unique texts. */
 enum status erasure_texts_redact(struct erasure_work *work,
                                  struct diag *diag) MUST_CHECK;
 

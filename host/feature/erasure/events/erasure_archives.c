@@ -7,7 +7,6 @@
 #include "feature/erasure/erasure_work.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
-#include "store/schema/schema.h"
 
 #include <inttypes.h>
 
@@ -421,13 +420,9 @@ enum status erasure_archives_apply(struct application *app,
         .listed = arena_alloc_zero(restore->arena, restore->count),
         .erasers = arena_alloc_zero(restore->arena,
                                     restore->count * sizeof(*r.erasers))};
-    bool exists;
-    enum status status = schema_has_table(app->db, &app->settings->names,
-                                          TABLE_ERASURES, &exists, diag);
+    enum status status = read_due(&r, diag);
 
-    if (status == STATUS_OK && exists)
-        status = read_due(&r, diag);
-    if (status == STATUS_OK && exists)
+    if (status == STATUS_OK)
         status = read_erasers(&r, diag);
     for (size_t i = 0; status == STATUS_OK && i < restore->count; i++)
         if (!restore->traces[i].present)

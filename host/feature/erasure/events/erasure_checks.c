@@ -278,14 +278,12 @@ enum status erasure_checks_scripts(struct erasure_work *work, struct diag *diag)
     const struct text *deployed, *declared;
     const char *json = NULL;
     size_t ndeployed, ndeclared;
-    struct state_table state;
-    enum status status = state_table_open(&state, app->db,
-                                          &app->settings->names, diag);
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
+    const enum status status = manifest_read_entry(&state, MESSAGE_FORGOTTEN,
+                                                   MANIFEST_PERSONAL,
+                                                   &work->arena, &json, diag);
 
-    if (status == STATUS_OK)
-        status = manifest_read_entry(&state, MESSAGE_FORGOTTEN,
-                                     MANIFEST_PERSONAL, &work->arena, &json,
-                                     diag);
     deployed = list_personal(work, json, &ndeployed);
     declared = list_personal(
         work, manifest_get(&own, MESSAGE_FORGOTTEN, MANIFEST_PERSONAL),

@@ -30,12 +30,7 @@ enum status erasure_enqueued_read(struct erasure_work *work, struct diag *diag)
     struct application *app = work->app;
     const struct db_value subject = db_texts(work->subject->parts,
                                              work->subject->nparts);
-    bool exists = false;
-    enum status status = erasure_work_has_table(
-        work, app->settings->names.table[TABLE_JOB_REQUESTS], &exists, diag);
 
-    if (status != STATUS_OK || !exists)
-        return status;
     return db_rows_each(app->db, SQL(ERASURE_JOB_REQUESTS, subject),
                         take_request, work, diag);
 }

@@ -1,7 +1,6 @@
 /*
  * Archived streams -- what readers of the event store must know about archives.
- * Only archive/ changes this state. A database that never had an archive needs
- * no optional table here, and any other needs SELECT on all of them.
+ * Only archive/ changes this state.
  */
 #ifndef HOST_STORE_TOPIC_EVENTS_ARCHIVED_STREAMS_H
 #define HOST_STORE_TOPIC_EVENTS_ARCHIVED_STREAMS_H

@@ -18,16 +18,9 @@ enum status erased_events_find(struct db *db, const char *table,
         {"erasure_id", DB_UUID, DB_SET},
     };
     const struct db_table rows = {table, columns, 2, DB_HOST};
-    enum status status;
 
     if (count == 0)
         return STATUS_OK;
     memset(erased, 0, count * sizeof(*erased));
-    status = db_savepoint(db, diag);
-    if (status != STATUS_OK)
-        return status;
-    status = db_lookup(db, &rows, ids, count, take_row, erased, diag);
-    if (status == STATUS_PERMANENT)
-        return db_rollback_to(db, diag);
-    return status == STATUS_OK ? db_release(db, diag) : status;
+    return db_lookup(db, &rows, ids, count, take_row, erased, diag);
 }

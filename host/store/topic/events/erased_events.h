@@ -7,8 +7,7 @@
 #include "driver/db/db.h"
 
 /** Sets erased[i] if the event ids[i] was erased. The ids are distinct UUIDs in
- * text form. If the optional table is missing or may not be read, no event
- * counts as erased. Needs a transaction. */
+ * text form. */
 enum status erased_events_find(struct db *db, const char *table,
                                const struct text *ids, size_t count,
                                bool *erased, struct diag *diag) MUST_CHECK;

@@ -1,0 +1,4 @@
+-- statement: convert
+UPDATE ${state_table}
+   SET value = CONCAT('{"version":', REPLACE(value, ' ', ',"position":'), '}')
+ WHERE kind = 'tag-trigger'
