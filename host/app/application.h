@@ -53,15 +53,12 @@ struct application {
     struct topics topics;      /* the store, capture and read model topics */
     struct outbox outbox;      /* valid if `db` is set */
     struct hlc hlc;            /* the outbox's hybrid logical clock */
-    int64_t inbox_sources;     /* see struct inbox_env */
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     struct typed_names typed_names;
     bool reads_state;        /* MOONTIDE_STATE is readable */
     bool tables_surveyed;    /* see optional_tables_survey */
     bool has_failure_traces; /* their optional table is usable */
-    struct job_routes_access job_routes;
-    bool has_job_details; /* see struct typed_env */
     /** Set by the testing kit and `dev`: replaces every destination. */
     const struct sender_function *stand_in;
     /** Set by the testing kit: these sources replace the declared sources with

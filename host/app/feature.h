@@ -22,8 +22,7 @@ enum feature_phase {
      * without the hosts' secrets. */
     FEATURE_CHECK_SETTINGS,
     FEATURE_CHECK_SCRIPTS,
-    FEATURE_PREPARE_TABLES, /* after the required tables exist */
-    FEATURE_ACCEPT_TYPES,   /* after the tables of typed events exist */
+    FEATURE_ACCEPT_TYPES, /* after the tables of typed events exist */
     FEATURE_PHASES
 };
 

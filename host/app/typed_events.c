@@ -2,14 +2,7 @@
 
 #include "app/feature.h"
 #include "app/listener_files.h"
-#include "app/optional_tables.h"
 #include "model/typed/typed_schema.h"
-
-#define TABLES                                                                 \
-    (TABLE_BIT(TABLE_JOBS) | TABLE_BIT(TABLE_JOB_LISTENERS) |                  \
-     TABLE_BIT(TABLE_TYPED_TYPES))
-#define DETAIL_TABLES                                                          \
-    (TABLE_BIT(TABLE_JOB_DETAILS) | TABLE_BIT(TABLE_JOB_UNIQUES))
 
 struct typed_env typed_events_env(struct application *app,
                                   const struct script *script,
@@ -24,11 +17,8 @@ struct typed_env typed_events_env(struct application *app,
         .clock = &app->clock,
         .notify = app->settings->notify,
         .strict = app->settings->inputs.strict,
-        .has_details = &app->has_job_details,
-        .routes = &app->job_routes,
         .log = &app->log,
         .version = script != NULL ? script_version(script) : "",
-        .keeps_traces = &app->has_failure_traces,
         .arena = arena,
     };
 }
@@ -85,44 +75,13 @@ enum status typed_events_prepare_type(struct typed_review *review,
         &review->env, type, review->create ? creation : TYPED_MUST_EXIST, diag);
 }
 
-/* Jobs can run without the table of job details, unless a listener has
- * on_failed. */
-static enum status prepare_details(struct application *app,
-                                   const struct event_types *types,
-                                   struct diag *diag)
-{
-    for (size_t i = 0; i < types->nlisteners; i++) {
-        const struct declaration *d = &types->listeners[i];
-
-        if (!d->delivery.on_failed)
-            continue;
-        if (optional_tables_require(app, DETAIL_TABLES, diag) != STATUS_OK)
-            return diag_wrap(diag, "%s:%d: on_failed", d->file, d->line);
-        app->has_job_details = true;
-        return STATUS_OK;
-    }
-    return optional_tables_try(app, DETAIL_TABLES, &app->has_job_details, diag);
-}
-
 enum status typed_events_create(struct application *app,
                                 const struct script *script, struct diag *diag)
 {
     struct typed_review review = {.env = typed_events_env(app, script, NULL),
                                   .create = app->settings->schema_create};
-    const struct event_types *types = script_event_types(script);
     enum status status = typed_events_each(&review, check_names, diag);
 
-    if (status == STATUS_OK && typed_uses_jobs(types))
-        status = optional_tables_require(app, TABLES, diag);
-    if (status == STATUS_OK && typed_uses_jobs(types))
-        status = prepare_details(app, types, diag);
-    if (status == STATUS_OK && typed_uses_jobs(types))
-        status = optional_tables_try(app, TABLE_BIT(TABLE_STATE),
-                                     &app->job_routes.usable, diag);
-    /* Subcommands run synchronous listeners too, and those may publish. */
-    if (status == STATUS_OK && script_publishers(script)->count > 0)
-        status = optional_tables_try(app, TABLE_BIT(TABLE_OUTBOX_DELAYS),
-                                     &app->outbox.has_delays, diag);
     return status == STATUS_OK
                ? typed_events_each(&review, typed_events_prepare_type, diag)
                : status;

@@ -40,8 +40,6 @@ struct http_options {
     const char *ca; /* NULL or "": the system's certificates */
     const struct connector_settings *secrets;
     bool loopback_only;
-    bool reads_keys; /* the table of call_store.h can be read */
-    bool keeps_keys; /* it can also be written */
     /** Set by the testing kit: replaces the network. */
     void (*mock)(void *arg, const struct http_request *request,
                  struct http_response *response);

@@ -37,8 +37,6 @@ struct inbox_env {
     const struct log *log;
     struct telemetry telemetry;
     struct inbox_code code;
-    int64_t *sources;         /* cached result of inbox_source_usable */
-    const bool *keeps_traces; /* see engine/rows/failure_trace.h */
 };
 
 enum inbox_outcome {

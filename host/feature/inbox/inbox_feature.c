@@ -11,7 +11,6 @@ extern const struct op op_inbox[];
 const struct feature inbox_feature = {
     .ops = (const struct op *const[]){op_inbox, NULL},
     .deploy.phase[FEATURE_CHECK_SETTINGS] = inboxes_check,
-    .deploy.phase[FEATURE_PREPARE_TABLES] = inboxes_prepare,
     .deploy.plan[FEATURE_BEFORE_ARCHIVES] = inbox_rename_inspect,
     .deploy.activate = inbox_rename_hold,
     .tasks = (const struct host_task *const[]){&host_inbox_task, NULL},

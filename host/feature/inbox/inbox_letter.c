@@ -1,7 +1,6 @@
 #include "feature/inbox/inbox_letter.h"
 
 #include "base/sizes.h"
-#include "engine/rows/failure_trace.h"
 #include "feature/inbox/inbox_decode.h"
 #include "sql_statements.h"
 
@@ -96,16 +95,12 @@ static enum status keep(const struct inbox_env *env,
         db_string(item->reason),
         db_integer((int64_t)item->message->body.len),
         db_timestamp(now_us),
+        db_string(text_of(item->trace).len > 0 ? item->trace : NULL),
     };
     struct db_table *table = arena_alloc(batch->arena, sizeof(*table));
     enum status status = db_write(
         env->db, DB_BIND_ALL(SQL_INBOX_LETTER_WRITE, params), diag);
 
-    if (status == STATUS_OK && *env->keeps_traces)
-        status = failure_trace_write_rows(
-            env->db, env->names, TRACE_OF_INBOX_LETTER,
-            &(struct failed_row){parts.digest, item->reason, item->trace}, 1,
-            batch->arena, diag);
     if (status != STATUS_OK)
         return status;
     *table = (struct db_table){env->names->table[TABLE_INBOX_PARTS], COLUMNS,
@@ -163,6 +158,7 @@ static enum status on_letter(void *arg, struct db_rows *row, struct diag *diag)
         .reason = arena_string(listing->arena, db_get_text(row, 3)),
         .size = db_get_int64(row, 4),
         .received_at = db_get_timestamp(row, 5),
+        .trace = arena_string(listing->arena, db_get_text(row, 6)),
     };
     return STATUS_OK;
 }

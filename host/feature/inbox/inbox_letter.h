@@ -11,7 +11,7 @@
 struct inbox_letter {
     struct uuid id, arrival;
     const char *inbox, *reason;
-    const char *trace; /* set by the operation inbox.show; may be NULL */
+    const char *trace; /* may be NULL */
     int64_t size;      /* size of the body in bytes */
     int64_t received_at;
 };

@@ -184,18 +184,15 @@ static enum status check_paused(struct inbox_reader *r, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status give_cursors(struct inbox_reader *r, bool usable,
-                                struct diag *diag)
+static enum status give_cursors(struct inbox_reader *r, struct diag *diag)
 {
     struct connector_batch *batch = &r->fetch.batch;
-    enum status status = STATUS_OK;
+    enum status status;
 
-    if (usable) {
-        arena_reset(&r->cursor_arena);
-        status = inbox_source_read_cursors(r->options.env, r->options.inbox,
-                                           &r->cursor_arena, &r->cursors,
-                                           &r->cursor_count, diag);
-    }
+    arena_reset(&r->cursor_arena);
+    status = inbox_source_read_cursors(r->options.env, r->options.inbox,
+                                       &r->cursor_arena, &r->cursors,
+                                       &r->cursor_count, diag);
     batch->has_stored = status == STATUS_OK;
     batch->stored = r->cursors;
     batch->stored_count = r->cursor_count;
@@ -229,7 +226,7 @@ static void remember_cursors(struct inbox_reader *r)
     }
 }
 
-static enum status store(struct inbox_reader *r, bool usable, struct diag *diag)
+static enum status store(struct inbox_reader *r, struct diag *diag)
 {
     const struct connector_batch *fetched = &r->fetch.batch;
     struct inbox_batch batch = {
@@ -237,7 +234,7 @@ static enum status store(struct inbox_reader *r, bool usable, struct diag *diag)
         .messages = fetched->messages + r->stored,
         .count = fetched->count - r->stored,
         .cursors = fetched->cursors,
-        .cursor_count = usable ? fetched->cursor_count : 0,
+        .cursor_count = fetched->cursor_count,
         .arena = &r->arena,
     };
     enum status status = STATUS_OK;
@@ -264,22 +261,20 @@ static enum status store(struct inbox_reader *r, bool usable, struct diag *diag)
 static enum status use_fetch(struct inbox_reader *r, struct diag *diag)
 {
     struct inbox_fetch *f = &r->fetch;
-    bool usable = false;
-    enum status status = inbox_source_usable(r->options.env, &usable, diag);
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK && inbox_fetch_lag_is_due(f)) {
-        if (usable)
-            status = inbox_source_report(
-                r->options.env, r->options.inbox->stored_as, f->lag, diag);
+    if (inbox_fetch_lag_is_due(f)) {
+        status = inbox_source_report(r->options.env,
+                                     r->options.inbox->stored_as, f->lag, diag);
         f->reported_lag = f->lag;
         f->reported_at = status == STATUS_OK ? clock_monotonic() : 0;
     }
     if (status == STATUS_OK)
-        status = store(r, usable, diag);
+        status = store(r, diag);
     if (status != STATUS_OK || r->stored < f->batch.count)
         return status;
     remember_cursors(r);
-    return f->batch.wants_cursors ? give_cursors(r, usable, diag) : STATUS_OK;
+    return f->batch.wants_cursors ? give_cursors(r, diag) : STATUS_OK;
 }
 
 static enum status finish_fetch(struct inbox_reader *r, bool *worked,

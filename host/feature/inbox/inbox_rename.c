@@ -1,6 +1,5 @@
 #include "feature/inbox/inbox_rename.h"
 
-#include "app/optional_tables.h"
 #include "feature/inbox/inbox_source.h"
 #include "feature/inbox/inboxes.h"
 #include "sql_statements.h"
@@ -41,8 +40,7 @@ static enum status find_former(struct application *app, struct search *s,
     struct inbox_source source = {.stored = false};
     enum status status = STATUS_OK;
 
-    if (s->inbox->secret == NULL &&
-        optional_tables_can_read(app, TABLE_INBOX_MARKS))
+    if (s->inbox->secret == NULL)
         status = db_rows_each(app->db, SQL(INBOX_MARKS_READERS), take_reader, s,
                               diag);
     if (status == STATUS_OK && s->former != NULL && !s->has_read)

@@ -2,47 +2,10 @@
 
 #include "engine/rows/deadline.h"
 #include "sql_statements.h"
-#include "store/schema/rights.h"
-#include "store/schema/schema.h"
 
 #include <string.h>
 
-#define RECHECK_US (5 * CLOCK_SECOND)
-/* Value of *env->sources if the tables are usable; any other value is the time
- * of the next check. */
-#define USABLE INT64_MAX
-
 enum { CURSOR_COLUMNS = 7 };
-
-static enum status may_use(const struct inbox_env *env, enum table_id table,
-                           unsigned rights, bool *out, struct diag *diag)
-{
-    const struct rights_wanted wanted = {env->names->table[table], rights};
-    enum status status = schema_has_table(env->db, env->names, table, out,
-                                          diag);
-
-    if (status == STATUS_OK && *out)
-        status = rights_check(env->db, &wanted, 1, diag);
-    *out = *out && status == STATUS_OK;
-    return status == STATUS_REFUSED ? STATUS_OK : status;
-}
-
-enum status inbox_source_usable(const struct inbox_env *env, bool *usable,
-                                struct diag *diag)
-{
-    const unsigned rights = RIGHT_SELECT | RIGHT_INSERT | RIGHT_UPDATE;
-    enum status status;
-
-    *usable = *env->sources == USABLE;
-    if (clock_monotonic() < *env->sources)
-        return STATUS_OK;
-    status = may_use(env, TABLE_INBOX_SOURCES, rights, usable, diag);
-    if (status == STATUS_OK && *usable)
-        status = may_use(env, TABLE_INBOX_MARKS, rights, usable, diag);
-    if (status == STATUS_OK)
-        *env->sources = *usable ? USABLE : clock_monotonic() + RECHECK_US;
-    return status;
-}
 
 static enum status on_source(void *arg, struct db_rows *row, struct diag *diag)
 {
@@ -59,45 +22,20 @@ static enum status on_source(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status read_row(const struct inbox_env *env, const char *inbox,
-                            struct inbox_source *out, struct diag *diag)
-{
-    return db_rows_each(env->db, SQL(INBOX_SOURCE_READ, db_string(inbox)),
-                        on_source, out, diag);
-}
-
 enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
                               struct inbox_source *out, struct diag *diag)
 {
-    bool exists = false;
-    enum status status = schema_has_table(env->db, env->names,
-                                          TABLE_INBOX_SOURCES, &exists, diag);
-
     *out = (struct inbox_source){.lag = -1};
-    if (status != STATUS_OK || !exists)
-        return status;
-    if (!db_in_transaction(env->db))
-        return read_row(env, inbox, out, diag);
-    /* A database user that was created before this table existed may lack the
-     * privilege to read it, and privileges cannot be checked inside a
-     * transaction. */
-    status = db_savepoint(env->db, diag);
-    if (status == STATUS_OK)
-        status = read_row(env, inbox, out, diag);
-    if (status == STATUS_PERMANENT)
-        return db_rollback_to(env->db, diag);
-    return status == STATUS_OK ? db_release(env->db, diag) : status;
+    return db_rows_each(env->db, SQL(INBOX_SOURCE_READ, db_string(inbox)),
+                        on_source, out, diag);
 }
 
 enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
                                 bool *paused, struct diag *diag)
 {
-    struct inbox_source source = {.paused_at = 0};
-    bool usable = false;
-    enum status status = inbox_source_usable(env, &usable, diag);
+    struct inbox_source source;
+    enum status status = inbox_source_read(env, inbox, &source, diag);
 
-    if (status == STATUS_OK && usable)
-        status = read_row(env, inbox, &source, diag);
     if (status == STATUS_OK)
         *paused = source.paused_at != 0;
     return status;
@@ -221,10 +159,9 @@ enum status inbox_source_check_group(const struct inbox_env *env,
     struct arena arena = ARENA_EMPTY;
     const struct db_value params[] = {db_string(inbox->stored_as),
                                       db_string(address_of(inbox, &arena))};
-    bool usable = false;
-    enum status status = inbox_source_usable(env, &usable, diag);
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK && usable && has_group(inbox))
+    if (has_group(inbox))
         status = db_rows_each(env->db,
                               DB_BIND_ALL(SQL_INBOX_MARKS_OTHER_READER, params),
                               on_other_reader, NULL, diag);

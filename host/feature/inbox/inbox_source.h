@@ -1,15 +1,10 @@
 /*
- * Inbox source -- an inbox's pause, its lag, and the cursors of its reader. The
- * two tables are newer than the other inbox tables, and an inbox works without
- * them.
+ * Inbox source -- an inbox's pause, its lag, and the cursors of its reader.
  */
 #ifndef HOST_FEATURE_INBOX_INBOX_SOURCE_H
 #define HOST_FEATURE_INBOX_INBOX_SOURCE_H
 
 #include "feature/inbox/inbox.h"
-
-#define INBOX_SOURCE_TABLES                                                    \
-    (TABLE_BIT(TABLE_INBOX_SOURCES) | TABLE_BIT(TABLE_INBOX_MARKS))
 
 struct inbox_source {
     int64_t paused_at;   /* 0: not paused */
@@ -18,19 +13,9 @@ struct inbox_source {
     bool stored;         /* the inbox has a row */
 };
 
-/** Whether the tables exist and may be written. Call it outside a transaction.
- * A positive result is cached permanently, and a negative one for a few
- * seconds. */
-enum status inbox_source_usable(const struct inbox_env *env, bool *usable,
-                                struct diag *diag) MUST_CHECK;
-
-/** Reads the inbox's row, if the table exists. Inside a transaction, a missing
- * privilege counts as a missing table. */
 enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
                               struct inbox_source *out,
                               struct diag *diag) MUST_CHECK;
-/** Reads whether the inbox is paused. For hosts: it uses the cached result of
- * inbox_source_usable. */
 enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
                                 bool *paused, struct diag *diag) MUST_CHECK;
 
@@ -41,13 +26,10 @@ enum inbox_overlap { INBOX_OTHER_SOURCE, INBOX_SAME_SOURCE, INBOX_SAME_GROUP };
 /** Compares the inbox with the address in a stored cursor. */
 enum inbox_overlap inbox_source_overlap(const struct inbox_declaration *inbox,
                                         struct text address);
-/** REFUSED if another inbox has cursors for the same source and group. Call it
- * outside a transaction. */
+/** REFUSED if another inbox has cursors for the same source and group. */
 enum status inbox_source_check_group(const struct inbox_env *env,
                                      const struct inbox_declaration *inbox,
                                      struct diag *diag) MUST_CHECK;
-
-/* The remaining functions need the tables. */
 
 /** inbox_source_pause and inbox_source_report each run their own transaction. A
  * `paused_at` of 0 resumes the inbox. */

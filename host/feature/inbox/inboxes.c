@@ -1,6 +1,5 @@
 #include "feature/inbox/inboxes.h"
 
-#include "app/optional_tables.h"
 #include "app/tries.h"
 #include "base/backoff.h"
 #include "driver/net/webhook.h"
@@ -35,8 +34,6 @@ struct inbox_env inboxes_env(struct application *app)
         .log = &app->log,
         .telemetry = app->telemetry,
         .code = {call_map, call_check, app->script},
-        .sources = &app->inbox_sources,
-        .keeps_traces = &app->has_failure_traces,
     };
 }
 
@@ -79,23 +76,6 @@ enum status inboxes_check(struct application *app, const struct script *script,
             return diag_wrap(diag, "%s:%d: inbox \"%s\"", inbox->file,
                              inbox->line, inbox->name);
     }
-    return STATUS_OK;
-}
-
-enum status inboxes_prepare(struct application *app,
-                            const struct script *script, struct diag *diag)
-{
-    enum status status;
-
-    if (script_inboxes(script)->count == 0)
-        return STATUS_OK;
-    status = optional_tables_require(app, INBOX_SOURCE_TABLES, diag);
-    if (status == STATUS_OK || backoff_helps(status))
-        return status;
-    log_write(&app->log, LOG_WARN, NULL,
-              "inboxes cannot be paused, and do not notice messages that a "
-              "broker deletes between two runs: %s",
-              diag->message);
     return STATUS_OK;
 }
 

@@ -16,11 +16,6 @@ struct inbox_env inboxes_env(struct application *app);
 enum status inboxes_check(struct application *app, const struct script *script,
                           struct diag *diag) MUST_CHECK;
 
-/** Prepares the tables that inboxes can run without, or logs a warning. */
-enum status inboxes_prepare(struct application *app,
-                            const struct script *script,
-                            struct diag *diag) MUST_CHECK;
-
 /** inbox_accept, repeated after conflicts and lost connections (app/tries.h).
  */
 enum status inboxes_accept(struct application *app, struct inbox_batch *batch,

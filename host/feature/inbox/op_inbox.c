@@ -1,16 +1,13 @@
 /* Operations on inboxes and their dead letters. */
 #include "app/first_names.h"
 #include "app/ops/op_subject.h"
-#include "app/ops/op_traces.h"
 #include "app/ops/ops.h"
-#include "app/optional_tables.h"
 #include "app/tries.h"
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "feature/inbox/inbox_letter.h"
 #include "feature/inbox/inbox_source.h"
 #include "feature/inbox/inboxes.h"
-#include "store/schema/schema.h"
 
 #include <inttypes.h>
 #include <sodium.h>
@@ -175,14 +172,11 @@ static enum status read_letters(struct op_call *call, struct op_page *page,
     struct inbox_letter_filter filter = filter_of(call, page->limit);
     struct inbox_letters letters = {.count = 0};
     int64_t total = 0;
-    bool exists = false;
-    enum status status = schema_has_table(env.db, env.names,
-                                          TABLE_INBOX_LETTERS, &exists, diag);
+    enum status status;
 
     filter.after = op_cursor_id(page->after[0]);
-    if (status == STATUS_OK && exists)
-        status = list_letters(call, &filter, &call->arena, &letters, diag);
-    if (status == STATUS_OK && exists && page->counts)
+    status = list_letters(call, &filter, &call->arena, &letters, diag);
+    if (status == STATUS_OK && page->counts)
         status = inbox_letter_total(&env, &filter, &total, diag);
     op_page_fill(page, letters.items, letters.count, letters.more, total);
     if (status != STATUS_OK || filter.id == NULL || letters.count > 0)
@@ -222,20 +216,13 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     const struct inbox_env env = inboxes_env(call->context.app);
     struct shown *shown = op_data(call, sizeof(*shown));
     struct op_page page = {.limit = 1};
-    struct failed_row row;
     enum status status = read_letters(call, &page, diag);
 
     if (status != STATUS_OK)
         return status;
     shown->letter = *(const struct inbox_letter *)page.rows;
-    row = (struct failed_row){.id = shown->letter.id,
-                              .reason = shown->letter.reason};
-    status = inbox_letter_read(&env, &shown->letter, &call->arena,
-                               &shown->message, diag);
-    if (status == STATUS_OK)
-        status = op_traces_read(call, TRACE_OF_INBOX_LETTER, &row, 1, diag);
-    shown->letter.trace = row.trace;
-    return status;
+    return inbox_letter_read(&env, &shown->letter, &call->arena,
+                             &shown->message, diag);
 }
 
 /* --- changing ------------------------------------------------------------- */
@@ -394,14 +381,7 @@ static enum status change(struct op_call *call,
 
 static enum status run_retry(struct op_call *call, struct diag *diag)
 {
-    struct application *app = call->context.app;
-    enum status status = STATUS_OK;
-
-    /* A subcommand has not prepared the tables of the scripts. */
-    if (!app->has_failure_traces && !op_flag(call, "dry_run"))
-        status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
-                                     &app->has_failure_traces, diag);
-    return status == STATUS_OK ? change(call, retry_page, diag) : status;
+    return change(call, retry_page, diag);
 }
 
 static enum status run_delete(struct op_call *call, struct diag *diag)
@@ -433,9 +413,7 @@ static enum status set_paused(struct op_call *call, bool paused,
             "no inbox is called '%.255s'; `moontide status` lists them", name);
     if (inbox != NULL)
         name = inbox->stored_as;
-    status = optional_tables_require(app, INBOX_SOURCE_TABLES, diag);
-    if (status == STATUS_OK)
-        status = inbox_source_read(&env, name, &source, diag);
+    status = inbox_source_read(&env, name, &source, diag);
     if (status == STATUS_OK && paused)
         status = application_clock(app, &now_us, diag);
     if (status != STATUS_OK)

@@ -3,7 +3,6 @@
 #include "app/status/status_word.h"
 #include "feature/inbox/inboxes.h"
 #include "sql_statements.h"
-#include "store/schema/schema.h"
 
 #include <inttypes.h>
 
@@ -32,26 +31,6 @@ static enum status on_count(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status report_undeclared(const struct inbox_env *env,
-                                     struct counting *counting,
-                                     struct diag *diag)
-{
-    bool exists = false;
-    enum status status = schema_has_table(env->db, env->names,
-                                          TABLE_INBOX_LETTERS, &exists, diag);
-
-    if (status != STATUS_OK || !exists)
-        return status;
-    status = db_savepoint(env->db, diag);
-    if (status == STATUS_OK)
-        status = db_rows_each(env->db, SQL(INBOX_LETTER_COUNTS), on_count,
-                              counting, diag);
-    /* An application without inboxes needs no privilege on the table. */
-    if (status == STATUS_PERMANENT)
-        return db_rollback_to(env->db, diag);
-    return status == STATUS_OK ? db_release(env->db, diag) : status;
-}
-
 static enum status read_states(void *self, const struct status_reading *reading,
                                struct diag *diag)
 {
@@ -60,18 +39,16 @@ static enum status read_states(void *self, const struct status_reading *reading,
     const struct inbox_env env = inboxes_env(reading->app);
     const struct inbox_declarations *list;
     struct arena *arena = &report->arena;
-    bool exists = false;
     enum status status;
 
     if (reading->script == NULL)
         return STATUS_OK;
     list = script_inboxes(reading->script);
-    status = report_undeclared(&env, &(struct counting){list, report}, diag);
+    status = db_rows_each(env.db, SQL(INBOX_LETTER_COUNTS), on_count,
+                          &(struct counting){list, report}, diag);
     if (status != STATUS_OK || list->count == 0)
         return status;
     own->items = arena_alloc_zero(arena, list->count * sizeof(*own->items));
-    status = schema_has_table(env.db, env.names, TABLE_INBOX_STATE, &exists,
-                              diag);
     for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
         struct inbox_state *state = &own->items[own->count++];
 
@@ -80,8 +57,7 @@ static enum status read_states(void *self, const struct status_reading *reading,
                                         text_of(list->items[i].stored_as));
         state->from = arena_string(arena, text_of(list->items[i].from));
         state->source.lag = -1;
-        if (exists)
-            status = inbox_state_read(&env, arena, state, diag);
+        status = inbox_state_read(&env, arena, state, diag);
         /* An HTTP inbox ignores the error and lag left by a prior broker
          * source. */
         if (list->items[i].secret != NULL) {

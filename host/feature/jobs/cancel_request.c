@@ -40,11 +40,6 @@ enum status cancel_request_read(const struct typed_env *env,
         return diag_set(diag, STATUS_INVALID,
                         "the payload must be {\"unique\": TEXT}, and the "
                         "options NULL");
-    /* That host has gone on to later requests, whose jobs must stay. */
-    if (request->status == REQUEST_BLOCKED)
-        return diag_set(diag, STATUS_REFUSED,
-                        "a host older than 0.4.0 has passed this request, so "
-                        "it could now cancel later jobs; retry or delete it");
     return typed_emit_cancel(env, event->job.unique, &entry, diag);
 }
 

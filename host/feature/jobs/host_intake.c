@@ -10,9 +10,8 @@
 #define BUSY_POLL_US (CLOCK_SECOND / 20)
 /* Polling interval for changes to schedules, such as a resume. */
 #define SCHEDULE_POLL_US (CLOCK_SECOND / 2)
-/* The longest wait before a host looks again for a requests table that it could
- * not use. */
-#define REOPEN_US (30 * CLOCK_SECOND)
+/* The longest wait after an error in taking requests. */
+#define RETRY_MAX_US (30 * CLOCK_SECOND)
 
 /* All times are monotonic. */
 struct host_intake {
@@ -23,9 +22,10 @@ struct host_intake {
     int64_t *retry_at; /* per schedule; 0 unless its last step has failed */
     bool *removed;     /* per schedule: its row was deleted */
     struct diag schedule_error;
-    bool serves, has_table;
+    bool serves;
+    bool stalled; /* the last step for requests has failed */
     int64_t requests_at;
-    struct backoff reopen;
+    struct backoff retry;
     struct job_requests requests;
 };
 
@@ -41,7 +41,7 @@ static enum status open_intake(void *self, struct diag *diag)
     intake->retry_at = mem_alloc(
         script_schedules(script)->count * sizeof(int64_t) + 1);
     intake->removed = mem_alloc(script_schedules(script)->count + 1);
-    intake->reopen = backoff_make(CLOCK_SECOND, REOPEN_US);
+    intake->retry = backoff_make(CLOCK_SECOND, RETRY_MAX_US);
     intake->serves = job_requests_are_served(script);
     return STATUS_OK;
 }
@@ -177,36 +177,30 @@ static enum status step_schedules(struct host_intake *intake, bool *worked,
 static enum status step_requests(struct host_intake *intake, bool *worked,
                                  struct diag *diag)
 {
-    const bool had_table = intake->has_table;
     bool took = false;
-    enum status status = had_table ? STATUS_OK
-                                   : job_requests_open(intake->host->app, diag);
+    enum status status = job_requests_step(intake->host->app, &intake->requests,
+                                           &took, diag);
 
-    intake->has_table = status == STATUS_OK;
-    if (intake->has_table)
-        status = job_requests_step(intake->host->app, &intake->requests, &took,
-                                   diag);
+    intake->stalled = status != STATUS_OK && !backoff_helps(status);
     if (status == STATUS_OK)
-        backoff_reset(&intake->reopen);
+        backoff_reset(&intake->retry);
     *worked |= took;
     intake->host->before.failed += intake->requests.refused;
     intake->requests_at = took ? 0 : clock_monotonic() + BUSY_POLL_US;
-    if (status == STATUS_OK || backoff_helps(status))
+    if (!intake->stalled)
         return status;
-    log_write(&intake->host->app->log,
-              intake->has_table ? LOG_ERROR : LOG_DEBUG, NULL,
+    log_write(&intake->host->app->log, LOG_ERROR, NULL,
               "cannot take job requests: %s", diag->message);
     intake->requests = (struct job_requests){.waiting = false};
-    intake->has_table = false;
-    intake->requests_at = clock_monotonic() + backoff_next(&intake->reopen);
+    intake->requests_at = clock_monotonic() + backoff_next(&intake->retry);
     return STATUS_OK;
 }
 
-bool host_intake_has_table(const struct host *host)
+bool host_intake_takes_requests(const struct host *host)
 {
     const struct host_intake *intake = host_tasks_self(host, &host_intake_task);
 
-    return intake->has_table;
+    return intake->serves && !intake->stalled;
 }
 
 static size_t count_schedules(const struct host_intake *intake)
@@ -227,7 +221,7 @@ static enum status step(void *self, enum status status, bool *worked,
                         host_carried_is_current(intake->host);
     const bool requests = intake->serves &&
                           (now >= intake->requests_at ||
-                           (intake->has_table && !*worked && !polled));
+                           (!intake->stalled && !*worked && !polled));
     struct diag why;
 
     if (can_continue(status) && schedules)

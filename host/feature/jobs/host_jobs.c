@@ -88,13 +88,6 @@ static enum status open_listeners(void *self, struct diag *diag)
         return STATUS_OK;
     if (calls && host_wakeup_open(host, diag) != STATUS_OK)
         return STATUS_FAILED;
-    if (calls && !http_client_options(app->http)->keeps_keys)
-        log_write(&app->log, LOG_WARN, NULL,
-                  "idempotency keys cannot be stored, so a retry that takes "
-                  "another branch can change them; run `moontide schema "
-                  "upgrade`, grant SELECT, INSERT, UPDATE and DELETE on %s, "
-                  "and restart the host",
-                  app->settings->names.table[TABLE_CALL_KEYS]);
     http_client_set_wake(app->http, host_wakeup_send, host);
     jobs->open = true;
     jobs->env = typed_events_env(app, app->script, &jobs->arena);
@@ -370,7 +363,7 @@ static enum status step(void *self, enum status status, bool *worked,
     jobs->next_poll.mark = *worked || host->options.supervised
                                ? NULL
                                : &host->topics[0]->watch.mark;
-    jobs->next_poll.has_requests = host_intake_has_table(host);
+    jobs->next_poll.has_requests = host_intake_takes_requests(host);
     if (*worked) /* a consumer may have emitted more urgent jobs */
         job_poll_forget(&jobs->next_poll);
     if (!jobs->stores || clock_monotonic() < jobs->stalled_until ||

@@ -14,7 +14,7 @@ extern const struct host_task host_jobs_task;
 extern const struct host_task host_intake_task;
 extern const struct cleanup_kind host_jobs_cleanup;
 
-/** Whether the last poll could read the table of job requests. */
-bool host_intake_has_table(const struct host *host);
+/** Whether the host serves job requests, and its last attempt did not fail. */
+bool host_intake_takes_requests(const struct host *host);
 
 #endif

@@ -72,7 +72,7 @@ static void fail(const struct pass *p, struct task *task)
  * this only logs a warning, because a retry may skip a call on purpose. */
 static void complete(const struct pass *p, struct task *task)
 {
-    int before = job_error_confirmed(&task->job);
+    int before = task->job.gave_up == NULL ? task->job.confirmed_calls : 0;
 
     task->state = TASK_GONE;
     journal_complete(&task->journal);
@@ -153,8 +153,8 @@ static enum status acknowledge(const struct pass *p, struct diag *diag)
         struct job *job = job_add(&jobs, &p->tasks[i]->job, env->arena);
 
         job_set(job, JOB_DONE, now);
-        if (job_error_waits(job) > 0)
-            job->error = NULL;
+        if (job->lock_waits > 0)
+            job_error_set(job, NULL);
         if (job->gave_up != NULL)
             job_failing_end(job, now);
     }
@@ -269,7 +269,7 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
             return STATUS_FAILED;
         task->done = verdict == APPLY_DONE;
         if (task->done)
-            status = job_collisions_find(&p->step->collisions, diag);
+            job_collisions_find(&p->step->collisions);
         else if (!task->journal.suspended)
             fail(p, task);
     }
@@ -310,9 +310,6 @@ static enum status commit(struct pass *p, struct diag *diag)
         job_commit_keys(&p->step->commit, &others);
         return STATUS_OK;
     }
-    for (size_t i = 0; i < done.count; i++)
-        if (done.items[i].gave_up != NULL)
-            job_failing_end(&done.items[i], 0);
     status = job_store_write(env, JOB_UPDATE, &others, diag);
     if (status == STATUS_OK)
         status = job_collisions_expose(collisions, diag);

@@ -4,14 +4,11 @@
 #include "driver/db/db_chain.h"
 #include "driver/net/rate.h"
 #include "feature/jobs/job_calls.h"
+#include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
+#include "feature/jobs/job_history.h"
 #include "feature/jobs/job_order.h"
-#include "model/typed/job_detail.h"
 #include "sql_statements.h"
-
-#define LEASE_EXPIRED                                                          \
-    "crash: the worker stopped responding during this attempt, and its lease " \
-    "expired"
 
 enum status job_claim_write(const struct typed_env *env,
                             const struct declaration *listener,
@@ -32,7 +29,7 @@ enum status job_claim_write(const struct typed_env *env,
             job_add(&stopped, job, env->arena);
     }
     if (status == STATUS_OK)
-        status = job_detail_update(env, jobs, diag);
+        status = job_history_record(env, jobs, diag);
     return status == STATUS_OK ? job_store_pass_keys(env, &stopped, diag)
                                : status;
 }
@@ -166,7 +163,7 @@ static void screen(const struct typed_env *env,
         failure_set(&failure, true, "expired",
                     "the job is older than max_age; last error: %s",
                     job->error != NULL ? job->error : "none");
-        job->error = arena_string(env->arena, text_of(failure.reason));
+        job_error_set(job, arena_string(env->arena, text_of(failure.reason)));
         job->erred = true;
         job_failing_begin(job, listener, now);
     }
@@ -179,7 +176,7 @@ static bool runs_alone(const struct declaration *listener,
                        const struct job *job)
 {
     return job->attempts + 1 >= listener->policy.retry.attempts ||
-           (job->error != NULL && strcmp(job->error, LEASE_EXPIRED) == 0);
+           job->lease_expired;
 }
 
 static void choose(const struct typed_env *env, struct job_claim *claim,
@@ -299,8 +296,6 @@ enum status job_claim_failing(const struct typed_env *env,
                                     ? claim->limit
                                     : SIZE(JOB_FAILING_BATCH),
                                 &window, diag);
-    if (status == STATUS_OK)
-        status = job_detail_load(env, &window, diag);
     for (size_t i = 0; status == STATUS_OK && i < window.count &&
                        bytes < SIZE(JOB_BATCH_BYTES);
          i++) {
@@ -321,7 +316,7 @@ static void requeue(const struct declaration *listener, struct job *job,
                     int64_t now)
 {
     if (job->status == JOB_RUNNING) {
-        job->error = LEASE_EXPIRED;
+        job_error_expire_lease(job);
         job->erred = job->gave_up == NULL;
     }
     if (job->status == JOB_RUNNING && job->gave_up != NULL)
@@ -345,8 +340,6 @@ enum status job_claim_requeue(const struct typed_env *env,
     if (status == STATUS_OK)
         status = job_store_take(env, listener->name, from, until,
                                 SIZE(TYPED_PAGE_ROWS), changed, diag);
-    if (status == STATUS_OK)
-        status = job_detail_load(env, changed, diag);
     for (size_t i = 0; i < changed->count; i++)
         requeue(listener, &changed->items[i], now);
     if (status == STATUS_OK)

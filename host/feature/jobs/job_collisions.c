@@ -1,6 +1,5 @@
 #include "feature/jobs/job_collisions.h"
 
-#include "model/typed/job_detail.h"
 #include "sql_statements.h"
 
 #include <stdlib.h>
@@ -11,30 +10,19 @@ static int compare_tasks(const void *a, const void *b)
                         text_of((*(struct task *const *)b)->job.unique));
 }
 
-static enum status load(struct job_collisions *collisions, struct diag *diag)
+static void index_texts(struct job_collisions *collisions)
 {
-    const struct typed_env *env = collisions->batch->env;
-    struct jobs jobs = {.count = 0};
-    enum status status;
+    struct arena *arena = collisions->batch->env->arena;
+    const size_t size = collisions->ntasks * sizeof(struct task *);
 
+    collisions->unique = arena_alloc(arena, size);
+    collisions->found = arena_alloc(arena, size);
     for (size_t i = 0; i < collisions->ntasks; i++)
-        job_add(&jobs, &collisions->tasks[i].job, env->arena);
-    status = job_detail_load(env, &jobs, diag);
-    if (status != STATUS_OK)
-        return status;
-    collisions->unique = arena_alloc(env->arena, collisions->ntasks *
-                                                     sizeof(struct task *));
-    collisions->found = arena_alloc(env->arena,
-                                    collisions->ntasks * sizeof(struct task *));
-    for (size_t i = 0; i < collisions->ntasks; i++) {
-        collisions->tasks[i].job.unique = jobs.items[i].unique;
-        if (jobs.items[i].unique != NULL)
+        if (collisions->tasks[i].job.unique != NULL)
             collisions->unique[collisions->nunique++] = &collisions->tasks[i];
-    }
     qsort(collisions->unique, collisions->nunique, sizeof(struct task *),
           compare_tasks);
-    collisions->loaded = true;
-    return STATUS_OK;
+    collisions->indexed = true;
 }
 
 /* Whether the job would be waiting if it had a transaction of its own. */
@@ -83,24 +71,19 @@ static void find_text(struct job_collisions *collisions, struct text text)
             collisions->found[collisions->count++] = collisions->unique[at];
 }
 
-enum status job_collisions_find(struct job_collisions *collisions,
-                                struct diag *diag)
+void job_collisions_find(struct job_collisions *collisions)
 {
     size_t count;
     const struct typed_event *events = effects_call_typed(
         listener_effects(collisions->batch->listener), &count);
 
     for (size_t i = 0; collisions->ntasks > 1 && i < count; i++) {
-        enum status status;
-
         if (events[i].job.unique.data == NULL)
             continue;
-        status = collisions->loaded ? STATUS_OK : load(collisions, diag);
-        if (status != STATUS_OK)
-            return status;
+        if (!collisions->indexed)
+            index_texts(collisions);
         find_text(collisions, events[i].job.unique);
     }
-    return STATUS_OK;
 }
 
 static struct jobs jobs_of(const struct job_collisions *collisions)

@@ -17,15 +17,13 @@ struct job_collisions {
     size_t ntasks;
     struct task **unique; /* those with a unique text, ordered by it */
     size_t nunique;
-    bool loaded;
+    bool indexed;
     struct task **found; /* in the current transaction */
     size_t count;
 };
 
-/** Adds the collisions of the handler that has just run to `found`. The first
- * handler that uses a unique text causes a query. */
-enum status job_collisions_find(struct job_collisions *collisions,
-                                struct diag *diag) MUST_CHECK;
+/** Adds the collisions of the handler that has just run to `found`. */
+void job_collisions_find(struct job_collisions *collisions);
 
 /** Queues the found jobs as pending. They must be stored as running. */
 enum status job_collisions_expose(const struct job_collisions *collisions,

@@ -1,7 +1,5 @@
 #include "feature/jobs/job_commit.h"
 
-#include "model/typed/job_detail.h"
-
 /* Marks the statements that belong to no job. */
 #define SHARED_TAG INT64_MAX
 
@@ -36,8 +34,6 @@ static enum status queue_completion(const struct job_commit *c,
     const struct typed_env *env = c->batch->env;
     enum status status = job_collisions_reclaim(c->collisions, diag);
 
-    if (status == STATUS_OK)
-        status = job_detail_update(env, done, diag);
     if (status != STATUS_OK || !job_limits_keys(c->batch->declaration))
         return status;
     status = db_lock_wait(env->db, DB_WAIT_USUAL, diag);

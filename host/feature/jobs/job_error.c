@@ -1,60 +1,60 @@
 #include "feature/jobs/job_error.h"
 
-#include <stdlib.h>
-
-#define POSTPONED "conflict: postponed, wait "
-#define CONFIRMED "; requests that had succeeded: "
-
 /* Maximum number of consecutive lock waits. They add up to about a minute. */
 #define WAITS_MAX     18
 #define WAIT_FIRST_US (CLOCK_SECOND / 20)
 #define WAIT_MAX_US   (5 * CLOCK_SECOND)
 
-int job_error_waits(const struct job *job)
+void job_error_set(struct job *job, const char *error)
 {
-    long waits = 0;
+    job->error = error;
+    job->has_failed = true;
+    job->lock_waits = 0;
+    /* An error of on_failed does not replace the facts about the handler. */
+    if (job->gave_up != NULL)
+        return;
+    job->trace = NULL;
+    job->lease_expired = false;
+}
 
-    if (job->error != NULL &&
-        strncmp(job->error, POSTPONED, strlen(POSTPONED)) == 0)
-        waits = strtol(job->error + strlen(POSTPONED), NULL, 10);
-    return waits > 0 && waits <= WAITS_MAX ? (int)waits : 0;
+void job_error_expire_lease(struct job *job)
+{
+    job_error_set(job, "crash: the worker stopped responding during this "
+                       "attempt, and its lease expired");
+    job->lease_expired |= job->gave_up == NULL;
 }
 
 int64_t job_error_postpone(struct job *job, const char *cause, bool counts,
                            struct arena *arena)
 {
-    int waits = counts ? job_error_waits(job) : 0;
-    int64_t delay = WAIT_FIRST_US << waits;
+    int waits = counts ? job->lock_waits : 0;
+    int64_t delay;
     struct failure failure;
 
-    if (waits == WAITS_MAX)
+    if (waits < 0 || waits >= WAITS_MAX)
         return 0;
+    delay = WAIT_FIRST_US << waits;
     failure_set(&failure, false, "conflict", "postponed, wait %d of %d: %s",
                 waits + 1, WAITS_MAX, cause);
-    job->error = arena_string(arena, text_of(failure.reason));
+    job_error_set(job, arena_string(arena, text_of(failure.reason)));
+    job->lock_waits = waits + 1;
     return delay < WAIT_MAX_US ? delay : WAIT_MAX_US;
-}
-
-int job_error_confirmed(const struct job *job)
-{
-    const char *note = job->error != NULL && job->gave_up == NULL
-                           ? strstr(job->error, CONFIRMED)
-                           : NULL;
-
-    return note != NULL ? (int)strtol(note + strlen(CONFIRMED), NULL, 10) : 0;
 }
 
 void job_error_fail(struct job *job, const struct failure *failure,
                     int confirmed, struct arena *arena)
 {
-    struct buffer error = BUFFER_EMPTY;
+    const bool of_handler = job->gave_up == NULL;
+    struct failure shown = *failure;
 
-    if (confirmed < job_error_confirmed(job))
-        confirmed = job_error_confirmed(job);
-    buffer_append_string(&error, failure->reason);
+    if (of_handler && confirmed < job->confirmed_calls)
+        confirmed = job->confirmed_calls;
     if (confirmed > 0)
-        buffer_printf(&error, CONFIRMED "%d", confirmed);
-    job->error = arena_string(arena, buffer_text(&error));
-    job->trace = arena_string(arena, text_of(failure->trace));
-    buffer_free(&error);
+        failure_add(&shown, "; requests that had succeeded: %d", confirmed);
+    job_error_set(job, arena_string(arena, text_of(shown.reason)));
+    if (!of_handler)
+        return;
+    job->confirmed_calls = confirmed;
+    if (failure->trace[0] != '\0' && !failure->waits && failure->snooze_us == 0)
+        job->trace = arena_string(arena, text_of(failure->trace));
 }

@@ -84,8 +84,8 @@ static const struct declaration *namesake_of(const struct event_types *types,
     return NULL;
 }
 
-/* An earlier release of Moontide may have deployed a return, and left the gap
- * open. */
+/* A listener's return closes its gap in a later transaction, which may have
+ * failed. */
 static bool is_open(const struct job_gaps *gaps, const struct job_gap *gap)
 {
     for (size_t i = 0; i < gaps->count; i++)
@@ -358,13 +358,11 @@ enum status job_gaps_fill(const struct typed_env *env,
                           const struct declaration *listener, const char *type,
                           const struct search *period, struct diag *diag)
 {
-    struct state_table state;
+    const struct state_table state = state_table_of(env->db, env->names);
     struct job_gaps gaps = {.count = 0};
-    enum status status = state_table_open(&state, env->db, env->names, diag);
+    enum status status = job_gap_store_read(env, &state, &gaps, diag);
 
     assert(listener != NULL);
-    if (status == STATUS_OK && state.writable)
-        status = job_gap_store_read(env, &state, &gaps, diag);
     for (size_t i = 0; status == STATUS_OK && i < gaps.count; i++) {
         const struct job_gap *gap = &gaps.items[i];
         struct handler_found found;

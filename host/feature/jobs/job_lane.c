@@ -3,10 +3,8 @@
 #include "base/map.h"
 #include "base/memory.h"
 #include "base/sizes.h"
-#include "engine/rows/failure_trace.h"
 #include "feature/jobs/job_batch.h"
 #include "feature/jobs/job_claim.h"
-#include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_grace.h"
 #include "feature/jobs/job_report.h"
@@ -158,27 +156,6 @@ static struct job next_row(struct job_lane *lane, const struct task *task,
     return job;
 }
 
-/* A failure of on_failed is only appended to the job's error, so the job keeps
- * the trace of its handler. */
-static enum status write_traces(struct job_lane *lane, struct diag *diag)
-{
-    struct failed_row *rows = NULL;
-    size_t count = 0;
-
-    for (size_t i = 0; i < lane->count; i++) {
-        const struct task *task = &lane->tasks[i];
-
-        if (task->state != TASK_FAILED || task->snooze_us > 0 ||
-            task->job.gave_up != NULL)
-            continue;
-        rows = arena_grow(&lane->arena, rows, count, sizeof(*rows));
-        rows[count++] = (struct failed_row){task->job.id, task->job.error,
-                                            task->job.trace};
-    }
-    return failure_trace_write_rows(lane->env.db, lane->env.names, TRACE_OF_JOB,
-                                    rows, count, &lane->arena, diag);
-}
-
 static enum status count_calls(struct job_lane *lane, const struct jobs *rows,
                                struct diag *diag)
 {
@@ -230,8 +207,6 @@ static enum status store_outcomes(struct job_lane *lane,
                                  JOB_UPDATE_IF_OWNED, &rows, diag);
     if (status == STATUS_OK && lane->declaration->delivery.saga != NULL)
         status = count_calls(lane, &rows, diag);
-    if (status == STATUS_OK && *lane->env.keeps_traces)
-        status = write_traces(lane, diag);
     if (status == STATUS_OK)
         status = job_throttle_save(&lane->throttle, &lane->env,
                                    lane->declaration->name, diag);

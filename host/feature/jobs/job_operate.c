@@ -8,10 +8,8 @@
 #include "feature/jobs/job_throttle.h"
 #include "feature/jobs/job_upkeep.h"
 #include "model/typed/job_cancelled.h"
-#include "model/typed/job_detail.h"
 #include "model/typed/job_unique.h"
 #include "sql_statements.h"
-#include "store/schema/state_table.h"
 #include "store/topic/notify.h"
 
 #include <inttypes.h>
@@ -92,8 +90,6 @@ static enum status retry_page(void *arg, const struct typed_env *env,
 
     if (status == STATUS_OK)
         status = end_waits(env, jobs, op->now, diag);
-    if (status == STATUS_OK)
-        status = job_detail_load(env, jobs, diag);
     for (size_t i = 0; i < jobs->count; i++) {
         enum job_status from = jobs->items[i].status;
 
@@ -125,8 +121,6 @@ static enum status delete_page(void *arg, const struct typed_env *env,
     struct job_call *calls = NULL;
     enum status status = begin(env, op, diag);
 
-    if (status == STATUS_OK && op->selection.dry_run)
-        status = job_detail_load(env, jobs, diag);
     if (status == STATUS_OK)
         status = job_calls_load(env, jobs, &calls, diag);
     /* A compensation waits for a running attempt only while its job exists. */
@@ -160,7 +154,7 @@ enum status job_operate_pause(const struct typed_env *env,
     struct job_heads heads;
     struct job_past past;
     bool known = false, changed = false;
-    enum status status = job_view_heads(env, &heads, diag);
+    enum status status = job_store_heads(env, &heads, diag);
 
     if (status == STATUS_OK)
         status = job_past_read(env, op->filter.listener, &past, diag);
@@ -397,29 +391,6 @@ static enum status replay_page(struct replay *r, struct stream *streams,
     return status;
 }
 
-/* A dry run has not prepared the tables, and needs only to read them. */
-static enum status open_cancelled(struct replay *r,
-                                  struct job_routes_access *access,
-                                  struct diag *diag)
-{
-    struct state_table state;
-    enum status status = state_table_open(&state, r->env.db, r->env.names,
-                                          diag);
-
-    access->usable = r->op->selection.dry_run ? state.readable : state.writable;
-    r->env.routes = access;
-    if (status != STATUS_OK || !r->how->skips_cancelled)
-        return status;
-    r->op->cancelled = 0; /* a repeated call finds the skipped jobs again */
-    if (access->usable)
-        return STATUS_OK;
-    return diag_set(diag, STATUS_REFUSED,
-                    "--skip-cancelled needs table %s, which records cancelled "
-                    "jobs; run `moontide schema upgrade`, and grant SELECT, "
-                    "INSERT, UPDATE and DELETE on it",
-                    r->env.names->table[TABLE_STATE]);
-}
-
 enum status job_operate_replay(const struct typed_env *env,
                                struct job_operation *op,
                                const struct job_replay *how, struct diag *diag)
@@ -428,7 +399,6 @@ enum status job_operate_replay(const struct typed_env *env,
     struct stream *streams = arena_alloc(env->arena,
                                          listener->ntypes * sizeof(*streams));
     struct replay r = {.env = *env, .op = op, .how = how};
-    struct job_routes_access access = {.usable = false};
     struct arena arena = ARENA_EMPTY;
     enum status status;
     size_t count = 0;
@@ -449,9 +419,9 @@ enum status job_operate_replay(const struct typed_env *env,
                         "listener '%s' handles no %sevent type with recorded = "
                         "true, so there is nothing to replay",
                         listener->name, op->filter.type != NULL ? "such " : "");
-    status = open_cancelled(&r, &access, diag);
-    if (status == STATUS_OK)
-        status = job_past_read(env, listener->name, &r.past, diag);
+    if (how->skips_cancelled)
+        op->cancelled = 0; /* a repeated call finds the skipped jobs again */
+    status = job_past_read(env, listener->name, &r.past, diag);
     r.env.arena = &arena;
     while (status == STATUS_OK && more)
         status = replay_page(&r, streams, count, &more, diag);

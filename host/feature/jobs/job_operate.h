@@ -49,8 +49,7 @@ struct job_replay {
  * unfinished one. Uses the filter's type, key, event and times. A dry run
  * reports a job that does not exist yet with the status JOB_PENDING. USAGE if
  * the listener does not handle the type. REFUSED, before any change, if an
- * event before `kept_since` has no job, or if cancelled jobs should be
- * skipped and their table cannot be used.
+ * event before `kept_since` has no job.
  */
 enum status job_operate_replay(const struct typed_env *env,
                                struct job_operation *op,

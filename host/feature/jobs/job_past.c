@@ -10,14 +10,6 @@
 #define RENAME "job-rename" /* name: the listener; key: a former name */
 #define EXPIRY "job-expiry" /* name: the listener; value: microseconds */
 
-/* The table as a prepared host sees it. */
-static struct state_table host_state(const struct typed_env *env)
-{
-    const bool usable = env->routes != NULL && env->routes->usable;
-
-    return (struct state_table){env->db, env->names, usable, usable};
-}
-
 bool job_past_has_name(const struct job_past *past, const char *name)
 {
     for (size_t i = 0; i < past->count; i++)
@@ -60,18 +52,17 @@ enum status job_past_read(const struct typed_env *env, const char *listener,
                           struct job_past *past, struct diag *diag)
 {
     const struct declaration *own = job_listener_named(env->types, listener);
-    struct state_table state;
+    const struct state_table state = state_table_of(env->db, env->names);
     struct state_row *renames = NULL;
     size_t count = 0;
-    enum status status = state_table_open(&state, env->db, env->names, diag);
+    enum status status;
 
     *past = (struct job_past){.count = 0};
     add_name(env, own, own != NULL ? own->name : listener, past);
     for (size_t i = 0; own != NULL && i < own->delivery.nformer; i++)
         add_name(env, own, own->delivery.former[i].data, past);
-    if (status == STATUS_OK)
-        status = state_table_list(&state, RENAME, NULL, env->arena, &renames,
-                                  &count, diag);
+    status = state_table_list(&state, RENAME, NULL, env->arena, &renames,
+                              &count, diag);
     for (size_t n = 0; status == STATUS_OK && n < past->count; n++) {
         for (size_t i = 0; i < count; i++) {
             if (strcmp(renames[i].name, past->names[n]) == 0)
@@ -88,10 +79,10 @@ enum status job_past_read(const struct typed_env *env, const char *listener,
 enum status job_past_record_renames(const struct typed_env *env,
                                     struct diag *diag)
 {
-    const struct state_table state = host_state(env);
+    const struct state_table state = state_table_of(env->db, env->names);
     enum status status = STATUS_OK;
 
-    for (size_t l = 0; state.writable && l < env->types->nlisteners; l++) {
+    for (size_t l = 0; l < env->types->nlisteners; l++) {
         const struct declaration *d = &env->types->listeners[l];
 
         for (size_t i = 0; status == STATUS_OK && i < d->delivery.nformer; i++)
@@ -105,13 +96,13 @@ enum status job_past_record_expiry(const struct typed_env *env,
                                    const char *listener, int64_t until,
                                    struct diag *diag)
 {
-    const struct state_table state = host_state(env);
+    const struct state_table state = state_table_of(env->db, env->names);
     char value[24];
     enum status status = read_expiry(&state, listener, env->arena, &until,
                                      diag);
 
     (void)snprintf(value, sizeof(value), "%" PRId64, until);
-    return status == STATUS_OK && state.writable
+    return status == STATUS_OK
                ? state_table_put(&state, EXPIRY, listener, "", value, diag)
                : status;
 }

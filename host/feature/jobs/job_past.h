@@ -2,7 +2,6 @@
  * Job past -- what the jobs table no longer shows: the renames of deferred
  * listeners, and how far retention has deleted completed jobs. Both are rows of
  * MOONTIDE_STATE, so they outlast the scripts and settings that caused them.
- * Without that table, only the current scripts and settings are known.
  */
 #ifndef HOST_FEATURE_JOBS_JOB_PAST_H
 #define HOST_FEATURE_JOBS_JOB_PAST_H

@@ -17,7 +17,7 @@ struct job_poll {
     struct job_heads heads;
     const struct high_water_mark *mark; /* the known mark; NULL: not polled */
     bool mark_rests;        /* it is unchanged, and at the end of its topic */
-    bool has_requests;      /* their table is usable */
+    bool has_requests;      /* the host takes job requests */
     struct request request; /* the first one; `arrival` is -1 if not polled */
     int64_t until; /* monotonic; `heads` is outdated from this time on */
     int64_t trips; /* db_round_trips after the commit */

@@ -1,7 +1,5 @@
 #include "feature/jobs/job_report.h"
 
-#include "feature/jobs/job_error.h"
-
 /* Number of lock waits before a warning is logged; about 1.5 seconds in
  * total. */
 #define QUIET_WAITS 5
@@ -9,7 +7,7 @@
 static void report_lock(const struct log *log, const struct job *job,
                         struct arena *arena)
 {
-    if (job_error_waits(job) > QUIET_WAITS)
+    if (job->lock_waits > QUIET_WAITS)
         log_write(
             log, LOG_WARN,
             &(struct log_about){.consumer = job->listener, .alike = "lock"},

@@ -1,6 +1,5 @@
 #include "feature/jobs/job_requests.h"
 
-#include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/backoff.h"
 #include "base/json.h"
@@ -24,11 +23,6 @@ bool job_requests_are_served(const struct script *script)
         if (script_event_types(script)->items[i].layout != NULL)
             return true;
     return false;
-}
-
-enum status job_requests_open(struct application *app, struct diag *diag)
-{
-    return optional_tables_require(app, TABLE_BIT(TABLE_JOB_REQUESTS), diag);
 }
 
 /* A page of requests, sorted by what happens to them. */

@@ -11,12 +11,6 @@
 /** Whether the scripts, which may be NULL, declare a typed event. */
 bool job_requests_are_served(const struct script *script);
 
-/** Creates the table if schema.create allows it. Fails as
- * optional_tables_require does, which is no error for a host: only the
- * application knows whether it stores requests. */
-enum status job_requests_open(struct application *app,
-                              struct diag *diag) MUST_CHECK;
-
 /** State that a host keeps between two steps. Initialize it to zero. */
 struct job_requests {
     int64_t singly_until; /* requests up to this arrival run one at a time */

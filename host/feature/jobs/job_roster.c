@@ -61,7 +61,7 @@ enum status job_roster_write(const struct state_table *state,
     struct roster r = {.state = state, .version = version};
     enum status status;
 
-    if (!state->writable || types->nlisteners == 0)
+    if (types->nlisteners == 0)
         return STATUS_OK;
     status = db_now(state->db, &r.now, diag);
     if (status == STATUS_OK)

@@ -9,8 +9,7 @@
 #include "model/typed/typed_store.h"
 #include "store/schema/state_table.h"
 
-/** Writes the differences, in the caller's transaction. Does nothing unless the
- * table is writable. */
+/** Writes the differences, in the caller's transaction. */
 enum status job_roster_write(const struct state_table *state,
                              const struct event_types *types,
                              const char *version, struct diag *diag) MUST_CHECK;

@@ -1,6 +1,5 @@
 #include "feature/jobs/job_types.h"
 
-#include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "feature/jobs/job_upkeep.h"
 #include "feature/jobs/job_view.h"
@@ -112,9 +111,7 @@ enum status job_types_inspect(struct plan *plan, struct diag *diag)
 
     if (status == STATUS_OK)
         status = typed_events_each(&review, typed_events_prepare_type, diag);
-    if (status != STATUS_OK || !review.has_types ||
-        !optional_tables_can_read(app, TABLE_TYPED_TYPES) ||
-        !optional_tables_can_read(app, TABLE_JOBS))
+    if (status != STATUS_OK || !review.has_types)
         return status;
     return typed_events_each(&review, accept_type, diag);
 }

@@ -6,7 +6,6 @@
 #include "feature/jobs/job_upkeep.h"
 #include "model/typed/job_unique.h"
 #include "sql_statements.h"
-#include "store/schema/schema.h"
 
 #include <stdlib.h>
 
@@ -24,19 +23,6 @@ const char *job_view_status(const struct event_types *types,
                             const struct job *job)
 {
     return job_status_word(shown(types, job->listener, job->status));
-}
-
-/* A database without the optional tables has no listeners. */
-enum status job_view_heads(const struct typed_env *env, struct job_heads *heads,
-                           struct diag *diag)
-{
-    bool exists = false;
-    enum status status = schema_has_table(env->db, env->names,
-                                          TABLE_JOB_LISTENERS, &exists, diag);
-
-    *heads = (struct job_heads){.count = 0};
-    return status == STATUS_OK && exists ? job_store_heads(env, heads, diag)
-                                         : status;
 }
 
 struct walk {
@@ -146,7 +132,7 @@ enum status job_view_each(const struct typed_env *env,
     int last = filter->status != NULL ? JOB_DONE : JOB_FAILED;
     struct arena arena = ARENA_EMPTY;
     struct job_heads heads;
-    enum status status = job_view_heads(env, &heads, diag);
+    enum status status = job_store_heads(env, &heads, diag);
 
     if (status == STATUS_OK && heads.count > 0 && filter->id != NULL)
         status = job_lookup_row_id(env, &by_row.id, diag);
@@ -292,7 +278,7 @@ static enum status read_ranges(const struct walk *w, struct job_page *page,
 {
     int last = w->filter->status != NULL ? JOB_DONE : JOB_FAILED;
     struct job_heads heads;
-    enum status status = job_view_heads(&w->env, &heads, diag);
+    enum status status = job_store_heads(&w->env, &heads, diag);
 
     for (size_t i = 0; i < heads.count; i++)
         for (int s = JOB_PENDING; status == STATUS_OK && s <= last; s++) {
@@ -328,7 +314,7 @@ enum status job_view_counts(const struct typed_env *env,
                             struct job_counts *counts, struct diag *diag)
 {
     struct job_heads heads;
-    enum status status = job_view_heads(env, &heads, diag);
+    enum status status = job_store_heads(env, &heads, diag);
 
     *counts = (struct job_counts){
         arena_alloc(env->arena, heads.count * sizeof(*counts->items) + 1), 0};

@@ -41,10 +41,6 @@ struct job_counts {
 const char *job_view_status(const struct event_types *types,
                             const struct job *job);
 
-/** Like job_store_heads, but the optional tables may be missing. */
-enum status job_view_heads(const struct typed_env *env, struct job_heads *heads,
-                           struct diag *diag) MUST_CHECK;
-
 /** `env` and the jobs are valid during the call. No transaction is open. */
 typedef enum status (*job_view_fn)(void *arg, const struct typed_env *env,
                                    struct jobs *jobs, struct diag *diag);

@@ -28,7 +28,7 @@ static enum status record_roster(const struct state_table *state,
 static enum status deploy_routes(void *arg, struct diag *diag)
 {
     const struct typed_env *env = arg;
-    const struct state_table state = {env->db, env->names, true, true};
+    const struct state_table state = state_table_of(env->db, env->names);
     enum status status = db_begin(env->db, diag);
 
     if (status == STATUS_OK)
@@ -53,7 +53,7 @@ static enum status activate_jobs(const struct deployment *deployment,
     enum status status = STATUS_OK;
 
     /* Hosts that start together can deadlock on the routes. */
-    if (app->job_routes.usable)
+    if (typed_uses_jobs(env.types))
         status = tries_run(app->db, deploy_routes, &env, diag);
     arena_free(&arena);
     if (status == STATUS_OK && script_schedules(script)->count > 0)

@@ -6,7 +6,6 @@
 #include "base/sizes.h"
 #include "feature/jobs/request_store.h"
 #include "model/typed/job_store.h"
-#include "store/schema/schema.h"
 
 #include <inttypes.h>
 
@@ -60,13 +59,11 @@ static enum status read_requests(struct op_call *call, struct op_page *page,
     struct request_filter filter = {.from = op_cursor_integer(page->after[0]),
                                     .limit = (int64_t)page->limit + 1};
     struct requests found = {.count = 0};
-    bool exists = false, more;
-    enum status status = schema_has_table(env.db, env.names, TABLE_JOB_REQUESTS,
-                                          &exists, diag);
+    bool more;
+    enum status status;
 
     op_filters_read(call, &filter);
-    if (status == STATUS_OK && exists)
-        status = request_store_list(&env, &filter, &found, diag);
+    status = request_store_list(&env, &filter, &found, diag);
     more = found.count > page->limit;
     op_page_fill(page, found.items, found.count - more, more, 0);
     return status;

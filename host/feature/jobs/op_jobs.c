@@ -1,18 +1,15 @@
 /* Operations on jobs. For jobs.counts, call->data is a struct job_counts. */
 #include "app/ops/op_subject.h"
-#include "app/ops/op_traces.h"
 #include "app/ops/ops.h"
-#include "app/optional_tables.h"
 #include "app/tries.h"
 #include "app/typed_events.h"
 #include "feature/erasure/erasure_indexes.h"
 #include "feature/jobs/job_calls.h"
+#include "feature/jobs/job_history.h"
 #include "feature/jobs/job_operate.h"
 #include "feature/jobs/job_types.h"
-#include "model/typed/job_detail.h"
 #include "model/typed/typed_history.h"
 #include "model/typed/typed_schema.h"
-#include "store/schema/schema.h"
 
 static const char *const statuses[] = {"pending", "running",   "done", "failed",
                                        "blocked", "scheduled", NULL};
@@ -101,19 +98,6 @@ static struct typed_env env_of(struct op_call *call)
                             &call->arena);
 }
 
-/* The environment of an operation that reads or changes the details of jobs. */
-static struct typed_env detailed_env_of(struct op_call *call)
-{
-    struct typed_env env = env_of(call);
-    bool *has_details = arena_alloc(&call->arena, sizeof(*has_details));
-
-    *has_details = *env.has_details ||
-                   optional_tables_can_read(call->context.app,
-                                            TABLE_JOB_DETAILS);
-    env.has_details = has_details;
-    return env;
-}
-
 static struct job_filter filter_of(const struct op_call *call)
 {
     struct job_filter filter = {.search = op_search_of(call)};
@@ -189,6 +173,16 @@ static void errors_member(struct result *r, const char *lines)
     buffer_append_char(r->out, ']');
 }
 
+/* While on_failed is postponed or has crashed, the last error is not the one
+ * that the trace belongs to. */
+static const char *trace_of(const struct job *job)
+{
+    return job->gave_up == NULL ||
+                   text_equal(text_of(job->gave_up), text_of(job->error))
+               ? job->trace
+               : NULL;
+}
+
 static void listed_members(struct result *r, const void *value)
 {
     static const char *const waits[JOB_DONE + 1] = {
@@ -202,7 +196,7 @@ static void listed_members(struct result *r, const void *value)
     result_document(r, "metadata?|null", row->event.message.metadata);
     result_document(r, "payload?|null", row->event.message.payload);
     result_string(r, "payload_error?|null", row->event.error);
-    result_string(r, "stack_trace?|null", row->job.trace);
+    result_string(r, "stack_trace?|null", trace_of(&row->job));
     errors_member(r, row->job.errors);
     result_string(r, "waits_for?", waits[row->job.status]);
     result_time(r, "lease_until?", due_if(&row->job, JOB_RUNNING));
@@ -300,26 +294,10 @@ static enum status add_events(const struct typed_env *env, struct jobs *jobs,
     return status == STATUS_PERMANENT ? STATUS_OK : status;
 }
 
-static enum status add_traces(struct op_call *call, struct jobs *jobs,
-                              struct diag *diag)
-{
-    struct failed_row *rows = arena_alloc(&call->arena,
-                                          jobs->count * sizeof(*rows) + 1);
-    enum status status;
-
-    for (size_t i = 0; i < jobs->count; i++)
-        rows[i] = (struct failed_row){.id = jobs->items[i].id,
-                                      .reason = jobs->items[i].error};
-    status = op_traces_read(call, TRACE_OF_JOB, rows, jobs->count, diag);
-    for (size_t i = 0; i < jobs->count; i++)
-        jobs->items[i].trace = rows[i].trace;
-    return status;
-}
-
 static enum status read_jobs(struct op_call *call, struct op_page *page,
                              struct diag *diag)
 {
-    const struct typed_env env = detailed_env_of(call);
+    const struct typed_env env = env_of(call);
     const struct job_filter filter = filter_of(call);
     struct job_page found = {.after_time = op_cursor_integer(page->after[0]),
                              .after_id = op_cursor_id(page->after[1]),
@@ -329,12 +307,8 @@ static enum status read_jobs(struct op_call *call, struct op_page *page,
     struct listed_job *rows = arena_alloc_zero(
         &call->arena, found.jobs.count * sizeof(*rows) + 1);
 
-    if (status == STATUS_OK)
-        status = job_detail_load(&env, &found.jobs, diag);
     if (status == STATUS_OK && page->details)
-        status = job_detail_load_errors(&env, &found.jobs, diag);
-    if (status == STATUS_OK && page->details)
-        status = add_traces(call, &found.jobs, diag);
+        status = job_history_load(&env, &found.jobs, diag);
     if (status == STATUS_OK && page->details)
         status = add_events(&env, &found.jobs, rows, diag);
     for (size_t i = 0; i < found.jobs.count; i++)
@@ -454,7 +428,7 @@ static enum status change_jobs(struct op_call *call, struct job_change *c,
     enum status status = op_select(
         call, c->replay.listener != NULL ? &replayed_type : &job_type, diag);
 
-    c->env = detailed_env_of(call);
+    c->env = env_of(call);
     c->op.stop = call->context.stop;
     c->op.selection = call->env.selection;
     if (status == STATUS_OK)
@@ -524,7 +498,6 @@ static enum status run_replay(struct op_call *call, struct diag *diag)
                    .missing = op_flag(call, "missing"),
                    .skips_cancelled = op_flag(call, "skip_cancelled")},
     };
-    bool has_jobs = true;
     enum status status;
 
     call->missing = c.replay.listener == NULL;
@@ -534,13 +507,9 @@ static enum status run_replay(struct op_call *call, struct diag *diag)
                         "check` lists them",
                         op_text(call, "listener"));
     status = op_flag(call, "dry_run")
-                 ? schema_has_table(app->db, call->env.names, TABLE_JOBS,
-                                    &has_jobs, diag)
+                 ? STATUS_OK
                  : typed_events_prepare(app, app->script, diag);
-    if (status != STATUS_OK || has_jobs)
-        return status == STATUS_OK ? change_jobs(call, &c, diag) : status;
-    op_data(call, sizeof(struct replay_counts));
-    return op_select(call, &replayed_type, diag);
+    return status == STATUS_OK ? change_jobs(call, &c, diag) : status;
 }
 
 /* --- changed types -------------------------------------------------------- */

@@ -1,6 +1,5 @@
 #include "feature/jobs/plan_jobs.h"
 
-#include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "feature/jobs/job_gaps.h"
 #include "feature/jobs/job_upkeep.h"
@@ -123,12 +122,7 @@ enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
 
     if (plan->for_status) /* it reports the blocked jobs itself */
         return STATUS_OK;
-    if (optional_tables_can_read(plan->app, TABLE_JOB_LISTENERS) &&
-        optional_tables_can_read(plan->app, TABLE_JOBS))
-        status = job_store_heads(&env, &heads, diag);
-    /* A table of an unused feature may have any shape. */
-    if (status == STATUS_PERMANENT && env.types->nlisteners == 0)
-        return STATUS_OK;
+    status = job_store_heads(&env, &heads, diag);
     for (size_t i = 0; status == STATUS_OK && i < env.types->nlisteners; i++) {
         const struct declaration *d = &env.types->listeners[i];
 
@@ -176,10 +170,8 @@ enum status plan_jobs_schedules(struct plan *plan, struct diag *diag)
 
     if (plan->report != NULL && !plan->report->alone)
         rows = status_jobs_of(plan->report)->intake.stored;
-    else if (optional_tables_can_read(plan->app, TABLE_SCHEDULES))
+    else
         status = schedule_store_list(&env, &rows, diag);
-    if (status == STATUS_PERMANENT && list->count == 0)
-        return STATUS_OK;
     add_removed_schedules(plan, &rows);
     for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
         const struct schedule_declaration *s = &list->items[i];

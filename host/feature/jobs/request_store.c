@@ -102,14 +102,12 @@ static enum status take_request(void *arg, struct db_rows *row,
         .error = arena_string(r->arena, db_get_text(row, 5)),
     };
     request.read_as = request.status;
-    request.retried = request.status == REQUEST_PENDING && !db_is_null(row, 5);
-    if (request.retried)
-        request.error = NULL;
     if (db_columns(row) > 6) {
         request.payload = arena_copy(r->arena, db_get_text(row, 6));
         request.options = arena_copy(r->arena, db_get_text(row, 7));
         request.attempts = db_get_int64(row, 8);
         request.claimed_at = db_is_null(row, 9) ? 0 : db_get_timestamp(row, 9);
+        request.retried = db_get_bool(row, 10);
         r->bytes += request.payload.len + request.options.len;
     }
     r->page->items = arena_grow(r->arena, r->page->items, r->page->count,
@@ -188,8 +186,9 @@ enum status request_store_write(const struct typed_env *env, enum db_bulk how,
         {"last_error", DB_TEXT, DB_SET},
         {"attempts", DB_INT64, DB_SET},
         {"claimed_at", DB_TIMESTAMP, DB_SET},
+        {"retried", DB_BOOL, DB_SET},
     };
-    const size_t width = how == DB_DELETE ? 3 : 7;
+    const size_t width = how == DB_DELETE ? 3 : 8;
     struct db_table *table = arena_alloc(env->arena, sizeof(*table));
     struct db_value *values = arena_alloc(
         env->arena, requests->count * width * sizeof(*values) + 1);
@@ -203,9 +202,10 @@ enum status request_store_write(const struct typed_env *env, enum db_bulk how,
             db_uuid(r->id),
             db_string(request_store_statuses[r->read_as]),
             db_string(request_store_statuses[r->status]),
-            r->retried ? or_empty(r->error) : db_string(r->error),
+            db_string(r->error),
             db_integer(r->attempts),
-            r->claimed_at != 0 ? db_timestamp(r->claimed_at) : db_null()};
+            r->claimed_at != 0 ? db_timestamp(r->claimed_at) : db_null(),
+            db_boolean(r->retried)};
 
         memcpy(values + i * width, row, width * sizeof(*row));
     }

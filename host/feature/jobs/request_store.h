@@ -22,8 +22,8 @@ struct request {
     const char *type; /* invalid UTF-8 is replaced */
     int64_t requested_at;
     enum request_status status, read_as;
-    bool retried; /* by an operator; stored as pending with an empty error */
-    const char *error;            /* NULL while it is pending */
+    bool retried;      /* by an operator; read only with the payload */
+    const char *error; /* NULL while it is pending */
     struct text payload, options; /* as the application wrote them */
     int64_t attempts, claimed_at; /* read only with the payload; 0: none */
 };

@@ -1,7 +1,6 @@
 #include "feature/jobs/schedules.h"
 
 #include "app/command/emit.h"
-#include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/backoff.h"
 #include "base/sizes.h"
@@ -27,16 +26,6 @@ const struct schedule_declaration *schedules_find(const struct script *script,
 }
 
 /* --- deploying ------------------------------------------------------------ */
-
-enum status schedules_prepare(struct application *app,
-                              const struct script *script, struct diag *diag)
-{
-    enum status status = schedule_event_check(app, script, diag);
-
-    if (status != STATUS_OK || script_schedules(script)->count == 0)
-        return status;
-    return optional_tables_require(app, TABLE_BIT(TABLE_SCHEDULES), diag);
-}
 
 /* One transaction on one schedule. */
 struct change {
@@ -316,7 +305,7 @@ enum status schedules_register(struct application *app,
                                const struct schedule_declaration *schedule,
                                struct diag *diag)
 {
-    enum status status = schedules_prepare(app, app->script, diag);
+    enum status status = schedule_event_check(app, app->script, diag);
 
     if (status != STATUS_OK)
         return status;

@@ -22,12 +22,6 @@ schedules_row(const struct script *script,
               const struct schedule_declaration *schedule,
               const struct schedule_rows *rows);
 
-/** Like schedule_event_check, and also requires the table if there are
- * schedules. */
-enum status schedules_prepare(struct application *app,
-                              const struct script *script,
-                              struct diag *diag) MUST_CHECK;
-
 /** Stores the schedules of `script`, which replaces app->script in a reload.
  * An earlier version also applies at once with `accept`, or if no host runs
  * other scripts (`alone`). No transaction may be open. */

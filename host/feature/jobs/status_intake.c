@@ -5,7 +5,6 @@
 #include "app/status/status_word.h"
 #include "app/typed_events.h"
 #include "feature/jobs/schedules.h"
-#include "store/schema/schema.h"
 
 /* Work that has waited this long is a problem, because hosts take it at once.
  */
@@ -48,13 +47,9 @@ enum status status_intake_schedules(struct application *app,
     const size_t declared = script != NULL ? script_schedules(script)->count
                                            : 0;
     struct schedule_rows rows = {.count = 0};
-    bool exists = false;
     enum status status = application_clock(app, &intake->now, diag);
 
     if (status == STATUS_OK)
-        status = schema_has_table(env.db, env.names, TABLE_SCHEDULES, &exists,
-                                  diag);
-    if (status == STATUS_OK && exists)
         status = schedule_store_list(&env, &rows, diag);
     intake->stored = rows;
     for (size_t i = 0; status == STATUS_OK && i < rows.count; i++) {
@@ -151,16 +146,12 @@ void status_intake_add(const struct status_reading *reading,
     const struct typed_env env = typed_events_env(app, script, &report->arena);
     struct buffer sentence = BUFFER_EMPTY;
     struct diag diag;
-    bool exists = false;
     int64_t now;
     enum status status = status_intake_schedules(app, script, &report->arena,
                                                  intake, &diag);
 
     intake->schedules_unread = status_lock_met(reading, &status, &diag);
-    /* An application without these features needs no privileges on their
-     * tables. */
-    if (status != STATUS_OK && script != NULL &&
-        script_schedules(script)->count > 0) {
+    if (status != STATUS_OK) {
         buffer_printf(&sentence, "the schedules cannot be read: %s",
                       diag.message);
         status_word_keep(report, true, CODE_UNREADABLE, &sentence);
@@ -168,13 +159,17 @@ void status_intake_add(const struct status_reading *reading,
     for (size_t i = 0; i < intake->nschedules; i++)
         add_schedule_problem(report, &intake->schedules[i], intake->now,
                              &sentence);
-    if (schema_has_table(env.db, env.names, TABLE_JOB_REQUESTS, &exists,
-                         &diag) == STATUS_OK &&
-        exists &&
-        request_store_counts(&env, &intake->requests, &diag) == STATUS_OK &&
-        db_clock(env.db, &now, &diag) == STATUS_OK)
+    status = request_store_counts(&env, &intake->requests, &diag);
+    if (status == STATUS_OK)
+        status = db_clock(env.db, &now, &diag);
+    if (status == STATUS_OK)
         add_request_problems(report, &intake->requests, now, &sentence);
     intake->requests_unread = status_lock_met(reading, &status, &diag);
+    if (status != STATUS_OK) {
+        buffer_printf(&sentence, "the job requests cannot be read: %s",
+                      diag.message);
+        status_word_keep(report, true, CODE_UNREADABLE, &sentence);
+    }
     buffer_free(&sentence);
 }
 

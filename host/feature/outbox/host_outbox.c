@@ -167,7 +167,7 @@ static enum status step_delays(struct host_outbox *own, bool *worked,
     int64_t began = clock_monotonic(), now = 0, first = INT64_MAX;
     enum status status;
 
-    if (!app->outbox.has_delays ||
+    if (script_publishers(app->script)->count == 0 ||
         (began < own->delays_poll_at &&
          (own->delay_due_at == 0 || began < own->delay_due_at)) ||
         host_hurry_yields(own->host))
@@ -254,8 +254,7 @@ static int64_t due(const void *self, int64_t us)
     const struct publishing *publishing = &own->publishing;
     int64_t left = own->delay_due_at - clock_monotonic();
 
-    if (own->host->app->outbox.has_delays && own->delay_due_at != 0 &&
-        left < us)
+    if (own->delay_due_at != 0 && left < us)
         us = left > 0 ? left : 0;
     for (size_t i = 0; i < publishing->count; i++) {
         const struct publishing_lane *lane = &publishing->lanes[i];

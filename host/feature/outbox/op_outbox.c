@@ -2,7 +2,6 @@
 #include "app/first_names.h"
 #include "app/ops/op_subject.h"
 #include "app/ops/ops.h"
-#include "app/optional_tables.h"
 #include "app/tries.h"
 #include "feature/outbox/outbox_retry.h"
 #include "feature/outbox/pause_warning.h"
@@ -107,11 +106,6 @@ static void row_members(struct result *r, const void *value)
 static const struct result_type row_type = RESULT(
     "OutboxMessage", struct outbox_row, row_members);
 
-static bool has_delays(const struct op_call *call)
-{
-    return optional_tables_can_read(call->context.app, TABLE_OUTBOX_DELAYS);
-}
-
 /* Delayed messages are listed after the outbox's rows. A cursor holds the id,
  * the status and the due time of a row. */
 static enum status read_rows(struct op_call *call, struct op_page *page,
@@ -121,8 +115,7 @@ static enum status read_rows(struct op_call *call, struct op_page *page,
     struct outbox_filter filter = filter_of(call);
     const bool delays = filter.from == NULL &&
                         (filter.status == NULL ||
-                         strcmp(filter.status, "scheduled") == 0) &&
-                        has_delays(call);
+                         strcmp(filter.status, "scheduled") == 0);
     struct outbox_rows rows = {.count = 0};
     int64_t staged = 0, delayed = 0;
     struct uuid id;
@@ -252,11 +245,9 @@ static enum status delete_delayed(void *arg, struct diag *diag)
     struct op_call *call = deleting->call;
     const struct outbox_filter filter = filter_of(call);
 
-    return has_delays(call)
-               ? outbox_retry_delete_delayed(&call->context.app->outbox,
-                                             &filter, &call->env.selection,
-                                             deleting->deleted, diag)
-               : STATUS_OK;
+    return outbox_retry_delete_delayed(&call->context.app->outbox, &filter,
+                                       &call->env.selection, deleting->deleted,
+                                       diag);
 }
 
 static enum status run_delete(struct op_call *call, struct diag *diag)
@@ -293,11 +284,7 @@ static enum status set_paused(struct op_call *call, bool paused,
             diag, STATUS_USAGE,
             "no publisher is called '%.255s'; `moontide check` lists them",
             name);
-    status = optional_tables_require(app, TABLE_BIT(TABLE_OUTBOX_PUBLISHERS),
-                                     diag);
-    if (status == STATUS_OK)
-        status = publisher_states_read(&app->outbox, &call->arena, &states,
-                                       diag);
+    status = publisher_states_read(&app->outbox, &call->arena, &states, diag);
     if (status != STATUS_OK)
         return status;
     *changed = publisher_states_find(&states, name).paused != paused;

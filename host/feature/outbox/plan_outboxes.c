@@ -1,6 +1,5 @@
 #include "feature/outbox/plan_outboxes.h"
 
-#include "app/optional_tables.h"
 #include "feature/outbox/foreign_table.h"
 #include "feature/outbox/publishing.h"
 #include "sql_statements.h"
@@ -75,7 +74,8 @@ static enum status take_sender(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* Reads the claims, because a database of 0.3.0 has no manifest. */
+/* Only the claims show which name has sent the rows that the table still has.
+ */
 static enum status find_sender(struct search *s, struct diag *diag)
 {
     struct application *app = s->plan->app;
@@ -112,8 +112,7 @@ static enum status inspect_name(struct plan *plan,
     bool found;
     enum status status = STATUS_OK;
 
-    if (!plan->for_status && !app->stages_only && !publishing_skips(app, o) &&
-        optional_tables_can_read(app, TABLE_OUTBOX_CLAIMS)) {
+    if (!plan->for_status && !app->stages_only && !publishing_skips(app, o)) {
         status = db_query_int64(app->db, DB_BIND_ALL(SQL_CLAIMS_MATCHES, own),
                                 &claims, &found, diag);
         if (status == STATUS_OK && claims == 0)

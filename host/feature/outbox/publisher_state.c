@@ -2,16 +2,13 @@
 
 #include "sql_statements.h"
 
-enum { COLUMNS = 3 };
-
 static enum status store(const struct outbox *outbox,
-                         const struct db_column columns[COLUMNS],
-                         const struct db_value values[COLUMNS],
+                         const struct db_column *columns,
+                         const struct db_value *values, size_t count,
                          struct diag *diag)
 {
     const struct db_table table = {
-        outbox->names->table[TABLE_OUTBOX_PUBLISHERS], columns, COLUMNS,
-        DB_HOST};
+        outbox->names->table[TABLE_OUTBOX_PUBLISHERS], columns, count, DB_HOST};
     enum status status = db_begin(outbox->db, diag);
 
     if (status == STATUS_OK)
@@ -24,42 +21,37 @@ enum status publisher_state_pause(const struct outbox *outbox, const char *name,
                                   bool paused, const char *reason,
                                   struct diag *diag)
 {
-    static const struct db_column columns[COLUMNS] = {
+    static const struct db_column columns[] = {
         {"publisher_name", DB_TEXT, DB_KEY},
         {"paused", DB_BOOL, DB_SET},
         {"pause_reason", DB_TEXT, DB_SET},
     };
-    const struct db_value values[COLUMNS] = {
-        db_string(name), db_boolean(paused), db_string(reason)};
+    const struct db_value values[] = {db_string(name), db_boolean(paused),
+                                      db_string(reason)};
 
-    return store(outbox, columns, values, diag);
+    return store(outbox, columns, values, 3, diag);
 }
 
 enum status publisher_state_outage(const struct outbox *outbox,
                                    const char *name, const char *error,
-                                   int64_t delay_us, struct diag *diag)
+                                   int64_t delay_us, bool asked,
+                                   struct diag *diag)
 {
-    static const struct db_column columns[COLUMNS] = {
+    static const struct db_column columns[] = {
         {"publisher_name", DB_TEXT, DB_KEY},
         {"outage", DB_TEXT, DB_SET},
         {"retry_at", DB_TIMESTAMP, DB_SET},
+        {"retry_asked", DB_BOOL, DB_SET},
     };
     int64_t now = 0;
     enum status status = db_clock(outbox->db, &now, diag);
-    const struct db_value values[COLUMNS] = {
+    const struct db_value values[] = {
         db_string(name), db_string(error),
-        error != NULL ? db_timestamp(now + delay_us) : db_null()};
+        error != NULL ? db_timestamp(now + delay_us) : db_null(),
+        db_boolean(asked)};
 
-    return status == STATUS_OK ? store(outbox, columns, values, diag) : status;
-}
-
-bool publisher_state_is_asked(const struct publisher_state *state)
-{
-    size_t len = state->outage != NULL ? strlen(state->outage) : 0;
-    size_t suffix = strlen(PUBLISHER_STATE_ASKED);
-
-    return len >= suffix &&
-           strcmp(state->outage + len - suffix, PUBLISHER_STATE_ASKED) == 0;
+    return status == STATUS_OK ? store(outbox, columns, values, 4, diag)
+                               : status;
 }
 
 struct reading {
@@ -81,6 +73,7 @@ static enum status take_state(void *arg, struct db_rows *row, struct diag *diag)
         .pause_reason = arena_string(reading->arena, outbox_text(row, 2)),
         .outage = arena_string(reading->arena, outbox_text(row, 3)),
         .retry_at = outbox_time(row, 4),
+        .asked = db_get_bool(row, 5),
     };
     return STATUS_OK;
 }

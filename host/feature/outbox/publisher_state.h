@@ -13,11 +13,9 @@ struct publisher_state {
     const char *pause_reason; /* NULL: an operator paused it */
     const char *outage;       /* NULL: none */
     int64_t retry_at; /* next retry during an outage, by the database's clock */
+    /* The destination's Retry-After gave retry_at, so all workers wait. */
+    bool asked;
 };
-
-/** Suffix of an outage's text if retry_at comes from the destination's
- * Retry-After. Every worker waits until retry_at. */
-#define PUBLISHER_STATE_ASKED " (Retry-After)"
 
 struct publisher_states {
     struct publisher_state *items;
@@ -31,11 +29,8 @@ enum status publisher_state_pause(const struct outbox *outbox, const char *name,
 /** Stores the publisher's outage, or ends the outage if `error` is NULL. */
 enum status publisher_state_outage(const struct outbox *outbox,
                                    const char *name, const char *error,
-                                   int64_t delay_us,
+                                   int64_t delay_us, bool asked,
                                    struct diag *diag) MUST_CHECK;
-
-/** Whether the outage's text ends with PUBLISHER_STATE_ASKED. */
-bool publisher_state_is_asked(const struct publisher_state *state);
 
 /** Reads all rows into `arena`. */
 enum status publisher_states_read(const struct outbox *outbox,

@@ -157,7 +157,7 @@ void sender_watch(struct sender *sender)
     log_write(sender->options.log, LOG_ERROR, NULL,
               "publisher '%s' is unavailable: " CONNECTOR_STUCK, name);
     (void)!publisher_state_outage(sender->options.outbox, name, CONNECTOR_STUCK,
-                                  0, &ignored);
+                                  0, false, &ignored);
     _exit(1);
 }
 
@@ -436,16 +436,18 @@ static void log_change(const struct sender *sender)
                   name);
 }
 
+#define ASKED " (Retry-After)"
+
 static enum status store_outage(const struct sender *sender, bool asked,
                                 struct diag *diag)
 {
-    char text[sizeof(sender->error) + sizeof(PUBLISHER_STATE_ASKED)];
+    char text[sizeof(sender->error) + sizeof(ASKED)];
 
     (void)snprintf(text, sizeof(text), "%s%s", sender->error,
-                   asked ? PUBLISHER_STATE_ASKED : "");
-    return publisher_state_outage(sender->options.outbox,
-                                  sender_publisher(sender)->name, text,
-                                  sender->resume_at - time_of(sender), diag);
+                   asked ? ASKED : "");
+    return publisher_state_outage(
+        sender->options.outbox, sender_publisher(sender)->name, text,
+        sender->resume_at - time_of(sender), asked, diag);
 }
 
 enum status sender_record(struct sender *sender, struct diag *diag)
@@ -480,7 +482,7 @@ enum status sender_record(struct sender *sender, struct diag *diag)
         status = publisher_state_pause(outbox, name, true, sender->error, diag);
     } else if (sender->recorded != HEALTH_UP) {
         backoff_reset(&sender->backoff);
-        status = publisher_state_outage(outbox, name, NULL, 0, diag);
+        status = publisher_state_outage(outbox, name, NULL, 0, false, diag);
     }
     if (status != STATUS_OK)
         return status;
@@ -496,8 +498,9 @@ enum status sender_record_stall(struct sender *sender, const char *error,
 {
     if (sender->recorded == HEALTH_DOWN && error == NULL)
         return STATUS_OK;
-    return publisher_state_outage(
-        sender->options.outbox, sender_publisher(sender)->name, error, 0, diag);
+    return publisher_state_outage(sender->options.outbox,
+                                  sender_publisher(sender)->name, error, 0,
+                                  false, diag);
 }
 
 static bool waits_as_asked(const struct sender *sender)
@@ -518,11 +521,12 @@ enum status sender_follow(struct sender *sender,
         sender->resume_at = time_of(sender);
     sender->shared_until = 0;
     /* Another sender may have overwritten this sender's Retry-After. */
-    if (!publisher_state_is_asked(state))
+    if (!state->asked)
         return waits_as_asked(sender) ? store_outage(sender, true, diag)
                                       : STATUS_OK;
     if (state->paused)
-        return publisher_state_outage(outbox, state->name, NULL, 0, diag);
+        return publisher_state_outage(outbox, state->name, NULL, 0, false,
+                                      diag);
     if (sender->asked)
         return STATUS_OK;
     status = db_clock(outbox->db, &now, diag);

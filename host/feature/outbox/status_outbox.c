@@ -1,6 +1,5 @@
 #include "feature/outbox/status_outbox.h"
 
-#include "app/optional_tables.h"
 #include "app/publisher_use.h"
 #include "app/status/status_json.h"
 #include "app/status/status_word.h"
@@ -10,7 +9,6 @@
 #include "feature/outbox/publisher_state.h"
 #include "feature/outbox/publishing.h"
 #include "sql_statements.h"
-#include "store/schema/schema.h"
 
 #include <inttypes.h>
 
@@ -239,9 +237,7 @@ static void add_delayed(struct application *app, struct status_outbox *own)
 {
     struct diag diag;
 
-    if ((app->outbox.has_delays ||
-         optional_tables_can_read(app, TABLE_OUTBOX_DELAYS)) &&
-        db_rows_each(app->db, SQL(OUTBOX_DELAY_COUNTS), take_delayed, own,
+    if (db_rows_each(app->db, SQL(OUTBOX_DELAY_COUNTS), take_delayed, own,
                      &diag) != STATUS_OK)
         status_word_say(own->report, true, CODE_UNREADABLE,
                         "the delayed messages cannot be read: %s",
@@ -271,7 +267,6 @@ static enum status read_rest(void *self, const struct status_reading *reading,
                                               ? script_publishers(script)
                                               : NULL;
     struct publisher_states states = {.count = 0};
-    bool exists = false;
     enum status status = STATUS_OK;
 
     if (publishers == NULL || publishers->count > 0)
@@ -279,9 +274,6 @@ static enum status read_rest(void *self, const struct status_reading *reading,
     judge_own(app, script, own);
     if (app->settings->outbox_relay ||
         (script != NULL && publisher_use_any(app, script)))
-        status = schema_has_table(app->db, &app->settings->names,
-                                  TABLE_OUTBOX_PUBLISHERS, &exists, diag);
-    if (status == STATUS_OK && exists)
         status = publisher_states_read(&app->outbox, &own->report->arena,
                                        &states, diag);
     if (status != STATUS_OK)

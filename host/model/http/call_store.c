@@ -66,11 +66,6 @@ void call_store_free(struct call_store *store)
     mem_free(store);
 }
 
-bool call_store_is_usable(const struct call_store *store)
-{
-    return store != NULL && http_client_options(store->http)->keeps_keys;
-}
-
 /* The table with its columns up to `last`. */
 static struct db_table table_of(const struct call_store *store, size_t last)
 {
@@ -141,8 +136,6 @@ enum status call_store_load(struct call_store *store, struct call_keys *keys,
 {
     struct diag why;
 
-    if (store == NULL || !http_client_options(store->http)->reads_keys)
-        return STATUS_OK;
     if (store->connection.apart && clock_monotonic() >= store->second_at &&
         (open_second(store, false, &why) != STATUS_OK ||
          (store->connection.shared->db != NULL &&
@@ -180,8 +173,7 @@ enum status call_store_queue_read(struct call_store *store,
     struct db_value param;
 
     *calls = NULL;
-    if (count == 0 || !http_client_options(store->http)->reads_keys ||
-        (db_abilities(store->env.db) & DB_CAN_MANY_HOSTS) == 0)
+    if (count == 0 || (db_abilities(store->env.db) & DB_CAN_MANY_HOSTS) == 0)
         return STATUS_OK;
     *calls = arena_alloc(arena, count * sizeof(**calls));
     texts = arena_alloc(arena, count * sizeof(*texts));
@@ -215,8 +207,6 @@ void call_store_put(struct call_store *store, const struct call_keys *keys)
 {
     struct buffer text = BUFFER_EMPTY;
 
-    if (!call_store_is_usable(store))
-        return;
     call_keys_print(keys, &text);
     change(store, &keys->delivery_id,
            arena_string(&store->arena, buffer_text(&text)));
@@ -226,7 +216,7 @@ void call_store_put(struct call_store *store, const struct call_keys *keys)
 
 void call_store_drop(struct call_store *store, const struct call_keys *keys)
 {
-    if (call_store_is_usable(store) && keys->count > 0)
+    if (store != NULL && keys->count > 0)
         change(store, &keys->delivery_id, NULL);
 }
 
@@ -288,7 +278,7 @@ static enum status commit(struct call_store *store, struct db *db, int64_t tag,
 
 bool call_store_has_unsaved(const struct call_store *store)
 {
-    return call_store_is_usable(store) && store->unsaved;
+    return store->unsaved;
 }
 
 enum status call_store_commit(struct call_store *store, int64_t tag,
@@ -340,8 +330,6 @@ void call_store_save_early(struct call_store *store)
 
 void call_store_hold(struct call_store *store, struct http_request *request)
 {
-    if (!call_store_is_usable(store))
-        return;
     request->holder = store;
     store->holds = true;
 }

@@ -14,10 +14,6 @@ struct call_store;
 struct call_store *call_store_new(const struct effects_options *options);
 void call_store_free(struct call_store *store);
 
-/** False for NULL, and if the optional table cannot be written. Nothing is then
- * stored or held, but readable keys are still loaded. */
-bool call_store_is_usable(const struct call_store *store);
-
 /** Adds the stored calls to the empty `keys`. Statuses as db_lookup. */
 enum status call_store_load(struct call_store *store, struct call_keys *keys,
                             struct diag *diag) MUST_CHECK;

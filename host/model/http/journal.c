@@ -200,24 +200,8 @@ static enum status give_up(struct journal *journal, struct diag *diag,
     return diag_set(diag, STATUS_PERMANENT, "%s", why);
 }
 
-/* Without stored keys, a retry numbers its calls in order. That is unsafe if
- * the handler has taken another branch. */
-static enum status refuse_change(struct journal *journal,
-                                 const struct journal_call *call,
-                                 struct diag *diag)
+static enum status refuse_change(struct diag *diag)
 {
-    bool renumbers = !call_store_is_usable(journal->store) &&
-                     strcmp(journal->calls[journal->next].identity.lines,
-                            call->identity.lines) != 0;
-
-    for (size_t i = journal->next; renumbers && i < journal->count; i++)
-        if (relies_on_number(&journal->calls[i]))
-            return give_up(
-                journal, diag,
-                "the handler took another branch while it waited, and a retry "
-                "could send a request under another idempotency key; check "
-                "what the service did before you retry. To keep the keys, run "
-                "`moontide schema upgrade` and restart the hosts");
     return diag_set(diag, STATUS_REFUSED,
                     "the method, URL or body changed while the handler "
                     "waited for the response, and the first request was "
@@ -279,7 +263,7 @@ enum status journal_call(struct journal *journal, struct http_client *client,
     if (journal->next < journal->count &&
         strcmp(journal->calls[journal->next].identity.request,
                call.identity.request) != 0)
-        return refuse_change(journal, &call, diag);
+        return refuse_change(diag);
     journal->blocks |= blocks;
     if (journal->next == journal->count && blocks && !journal->alone) {
         journal->reached = journal->count + 1;

@@ -423,8 +423,6 @@ enum status outbox_stage(const struct outbox *outbox,
         *bad = i;
         status = outgoing_check(&messages[i], diag);
         staging.delays |= outbox_delay_applies(&messages[i], now_us);
-        if (status == STATUS_OK && staging.delays)
-            status = outbox_delay_require(outbox, diag);
     }
     if (status == STATUS_OK && outbox->hlc != NULL)
         status = outbox_stamp_queue(outbox, diag);

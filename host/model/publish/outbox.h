@@ -25,7 +25,6 @@ struct outbox {
      * stamps, resend counters or cancellations. */
     struct hlc *hlc;
     const struct log *log;
-    bool has_delays; /* the table of delayed messages can be used */
     /** The outbox_route_bit of each route that outbox_outgoing has staged for,
      * even if that was rolled back. The relays' host clears it. */
     uint64_t staged_routes;

@@ -63,17 +63,6 @@ bool outbox_delay_applies(const struct outgoing *message, int64_t now)
     return append_job_due(&message->delay, now) > now;
 }
 
-enum status outbox_delay_require(const struct outbox *outbox, struct diag *diag)
-{
-    if (outbox->has_delays)
-        return STATUS_OK;
-    return diag_set(diag, STATUS_INVALID,
-                    "a delayed message requires the table %s, and the "
-                    "privileges to read and write it; run `moontide schema "
-                    "upgrade`, then restart the hosts",
-                    outbox->names->table[TABLE_OUTBOX_DELAYS]);
-}
-
 enum status outbox_delay_insert(const struct outbox *outbox,
                                 const struct outgoing *messages, size_t count,
                                 bool *staged, int64_t now, struct arena *arena,

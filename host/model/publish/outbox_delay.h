@@ -10,10 +10,6 @@
 
 bool outbox_delay_applies(const struct outgoing *message, int64_t now);
 
-/** INVALID if the table cannot be used. */
-enum status outbox_delay_require(const struct outbox *outbox,
-                                 struct diag *diag) MUST_CHECK;
-
 /** Queues the delayed messages that are not `staged`, and marks them staged. */
 enum status outbox_delay_insert(const struct outbox *outbox,
                                 const struct outgoing *messages, size_t count,

@@ -12,11 +12,6 @@ static const struct db_column COLUMNS[] = {
     {"value", DB_TEXT, DB_SET},
 };
 
-static bool has_table(const struct typed_env *env)
-{
-    return env->routes != NULL && env->routes->usable;
-}
-
 /* Events of two types can have the same id. */
 static struct text name_of(const struct typed_env *env, const char *type,
                            struct text event_id)
@@ -35,7 +30,7 @@ enum status job_cancelled_record(const struct typed_env *env,
     struct db_value *rows;
     size_t count = 0;
 
-    if (jobs->count == 0 || !has_table(env))
+    if (jobs->count == 0)
         return STATUS_OK;
     table = arena_alloc(env->arena, sizeof(*table));
     *table = (struct db_table){env->names->table[TABLE_STATE], COLUMNS, 4,
@@ -92,7 +87,7 @@ enum status job_cancelled_list(const struct typed_env *env,
     bool added;
 
     *count = 0;
-    if (page->count == 0 || !type->recorded || !has_table(env))
+    if (page->count == 0 || !type->recorded)
         return STATUS_OK;
     l.names = arena_alloc(env->arena, page->count * sizeof(*l.names));
     for (size_t i = 0; i < page->count; i++) {

@@ -3,8 +3,7 @@
  * for their unique text, so that a replay can leave them out.
  *
  * Each such job of a recorded type has a row of MOONTIDE_STATE. Its name
- * derives from the event's id and type, and its key is the listener. Without
- * that table, these functions store and find nothing.
+ * derives from the event's id and type, and its key is the listener.
  */
 #ifndef HOST_MODEL_TYPED_JOB_CANCELLED_H
 #define HOST_MODEL_TYPED_JOB_CANCELLED_H

@@ -3,26 +3,13 @@
 #include "model/typed/job_store.h"
 #include "sql_statements.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-
-#define KIND        "job-route"
-#define MARKS       "marks"
-#define DEFERRAL    "unmarked-until"
-#define DEFERRAL_US (INT64_C(7) * 86400 * CLOCK_SECOND)
-#define SIGNATURE   '+'
-#define RETRY_US    (2 * CLOCK_SECOND)
+#define KIND "job-route"
 
 struct reading {
     const struct typed_env *env;
     struct job_routes *routes;
-    int64_t now, unmarked_until;
+    int64_t now;
 };
-
-static bool has_routes(const struct typed_env *env)
-{
-    return env->routes != NULL && env->routes->usable;
-}
 
 /* Whether the scripts handle the type with this listener, under any of its
  * names. A second job would then double its work. */
@@ -52,19 +39,6 @@ static void read_former(struct arena *arena, const char *value,
     rule->former = names;
 }
 
-static bool is_signed(struct text value)
-{
-    return value.len > 0 && value.data[value.len - 1] == SIGNATURE;
-}
-
-static void take_setting(struct reading *r, struct text key, struct text value)
-{
-    r->routes->marks |= text_equal(value, TEXT_LITERAL(MARKS));
-    if (text_equal(key, TEXT_LITERAL(DEFERRAL)))
-        r->unmarked_until = strtoll(arena_string(r->env->arena, value), NULL,
-                                    10);
-}
-
 static void add_undeclared(const struct typed_env *env,
                            const struct state_row *row,
                            struct job_routes *routes)
@@ -87,15 +61,9 @@ static enum status take_route(void *arg, struct db_rows *row, struct diag *diag)
 
     (void)diag;
     r->now = db_get_timestamp(row, 0);
-    if (db_is_null(row, 1))
+    if (db_is_null(row, 1) ||
+        typed_find(r->env->types, db_get_text(row, 1)) == NULL)
         return STATUS_OK;
-    if (db_get_text(row, 1).len == 0)
-        take_setting(r, db_get_text(row, 2), db_get_text(row, 3));
-    if (typed_find(r->env->types, db_get_text(row, 1)) == NULL)
-        return STATUS_OK;
-    if (!is_signed(db_get_text(row, 3)))
-        routes->by_older |= db_is_null(row, 4) ||
-                            is_signed(db_get_text(row, 4));
     add_undeclared(
         r->env,
         &(struct state_row){arena_string(arena, db_get_text(row, 1)),
@@ -105,59 +73,21 @@ static enum status take_route(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status regain(const struct typed_env *env, struct diag *diag)
-{
-    struct job_routes_access *access = env->routes;
-    struct state_table state;
-    enum status status;
-
-    if (access == NULL || access->usable || access->retry_at == 0 ||
-        clock_monotonic() < access->retry_at)
-        return STATUS_OK;
-    status = state_table_open(&state, env->db, env->names, diag);
-    access->usable = state.writable;
-    access->retry_at = clock_monotonic() + RETRY_US;
-    return status;
-}
-
-/* The failure may have aborted the transaction, so the caller must repeat it.
- * It may also belong to a statement that was queued earlier. */
-static enum status lose(const struct typed_env *env, struct diag *diag)
-{
-    if (strcasestr(diag->message, env->names->table[TABLE_STATE]) == NULL)
-        return STATUS_PERMANENT;
-    log_write(env->log, LOG_WARN, NULL,
-              "typed events get jobs only for the listeners of these scripts, "
-              "until this is repaired: %s",
-              diag->message);
-    *env->routes = (struct job_routes_access){false,
-                                              clock_monotonic() + RETRY_US};
-    return diag_set(diag, STATUS_CONFLICT, "table %s can no longer be read",
-                    env->names->table[TABLE_STATE]);
-}
-
 enum status job_routes_read(const struct typed_env *env,
                             struct job_routes *routes, int64_t *now,
                             struct diag *diag)
 {
     struct reading reading = {.env = env, .routes = routes};
-    char pattern[DIGEST_LEN + 3];
-    struct db_value param;
-    enum status status = regain(env, diag);
+    char pattern[DIGEST_LEN + 2];
+    enum status status;
 
     *routes = (struct job_routes){.count = 0};
-    if (status != STATUS_OK)
-        return status;
-    if (!has_routes(env))
+    if (!typed_uses_jobs(env->types))
         return db_now(env->db, now, diag);
-    (void)snprintf(pattern, sizeof(pattern), "%s%%%c", env->version, SIGNATURE);
-    param = db_string(pattern);
-    status = db_rows_each(env->db, SQL(JOB_ROUTES_READ, param), take_route,
-                          &reading, diag);
-    if (status == STATUS_PERMANENT)
-        return lose(env, diag);
+    (void)snprintf(pattern, sizeof(pattern), "%s%%", env->version);
+    status = db_rows_each(env->db, SQL(JOB_ROUTES_READ, db_string(pattern)),
+                          take_route, &reading, diag);
     *now = reading.now;
-    routes->marks &= !routes->by_older && *now >= reading.unmarked_until;
     /* In SQL, an embedded database's clock has only milliseconds. */
     if (status == STATUS_OK && (db_abilities(env->db) & DB_CAN_MANY_HOSTS) == 0)
         status = db_now(env->db, now, diag);
@@ -191,7 +121,6 @@ static enum status put(const struct typed_env *env,
     for (size_t i = 0; i < d->delivery.nformer; i++)
         buffer_printf(&value, TEXT_FORMAT "\n",
                       TEXT_ARGS(d->delivery.former[i]));
-    buffer_append_char(&value, SIGNATURE);
     kept = arena_string(env->arena, buffer_text(&value));
     buffer_free(&value);
     return state_table_put(state, KIND, type, d->name, kept, diag);
@@ -199,12 +128,11 @@ static enum status put(const struct typed_env *env,
 
 enum status job_routes_deploy(const struct typed_env *env, struct diag *diag)
 {
-    const struct state_table state = {env->db, env->names, true, true};
+    const struct state_table state = state_table_of(env->db, env->names);
     const struct event_types *types = env->types;
     enum status status = STATUS_OK;
 
-    for (size_t t = 0;
-         status == STATUS_OK && has_routes(env) && t < types->count; t++) {
+    for (size_t t = 0; status == STATUS_OK && t < types->count; t++) {
         const char *type = types->items[t].name;
 
         if (types->items[t].layout == NULL)
@@ -215,41 +143,5 @@ enum status job_routes_deploy(const struct typed_env *env, struct diag *diag)
                 declaration_reads(&types->listeners[i], text_of(type)))
                 status = put(env, &state, type, &types->listeners[i], diag);
     }
-    for (size_t i = 0;
-         status == STATUS_OK && has_routes(env) && i < types->nlisteners; i++) {
-        if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED)
-            status = db_write(
-                env->db,
-                SQL(JOB_ROUTES_SIGN, db_string(types->listeners[i].name)),
-                diag);
-    }
     return status;
-}
-
-enum status job_routes_set_marks(const struct state_table *state, bool marks,
-                                 struct diag *diag)
-{
-    struct arena arena = ARENA_EMPTY;
-    const char *stored = NULL;
-    enum status status = state_table_get(state, KIND, "", "", &arena, &stored,
-                                         diag);
-
-    if (status == STATUS_OK && state->writable && marks != (stored != NULL))
-        status = marks ? state_table_put(state, KIND, "", "", MARKS, diag)
-                       : state_table_delete(state, KIND, "", "", diag);
-    arena_free(&arena);
-    return status;
-}
-
-enum status job_routes_defer_marks(const struct state_table *state,
-                                   struct diag *diag)
-{
-    char until[24];
-    int64_t now = 0;
-    enum status status = db_now(state->db, &now, diag);
-
-    (void)snprintf(until, sizeof(until), "%" PRId64, now + DEFERRAL_US);
-    return status == STATUS_OK
-               ? state_table_put(state, KIND, "", DEFERRAL, until, diag)
-               : status;
 }

@@ -191,6 +191,14 @@ static enum status take_job(void *arg, struct db_rows *row, struct diag *diag)
         .error = arena_string(r->arena, db_get_text(row, 11)),
         .attempted_at = time_or(row, 12, 0),
         .retried_at = time_or(row, 13, 0),
+        .priority = (int)db_get_int64(row, 14),
+        .unique = arena_string(r->arena, db_get_text(row, 15)),
+        .gave_up = arena_string(r->arena, db_get_text(row, 16)),
+        .hook_tries = (int)db_get_int64(row, 17),
+        .trace = arena_string(r->arena, db_get_text(row, 18)),
+        .lock_waits = (int)db_get_int64(row, 19),
+        .confirmed_calls = (int)db_get_int64(row, 20),
+        .lease_expired = db_get_bool(row, 21),
     };
 
     if (!db_is_null(row, 10))
@@ -201,8 +209,7 @@ static enum status take_job(void *arg, struct db_rows *row, struct diag *diag)
                             "a job of '%s' has an unknown status",
                             job.listener);
     job.read_as = job.status;
-    if (is_queued(job.status))
-        job.priority = (int)((job.due_at - job.created_at) / JOB_PRIORITY_US);
+    job.has_failed = job.error != NULL || job.gave_up != NULL;
     job_add(r->list, &job, r->arena);
     return STATUS_OK;
 }
@@ -381,7 +388,7 @@ enum status job_store_now(const struct typed_env *env, int64_t *now,
 
 /* --- writing -------------------------------------------------------------- */
 
-#define COLUMNS_MAX 10
+#define COLUMNS_MAX 16
 
 struct row {
     struct db_column *columns;
@@ -402,7 +409,35 @@ static void put_time(struct row *row, const char *name, int64_t time)
         time != 0 ? db_timestamp(time) : db_null());
 }
 
-static void put_job(struct row *row, enum job_write how, const struct job *job)
+/* Most jobs have no options and never fail. Their statements omit the columns
+ * for both, which keeps them small. */
+static bool are_plain(enum job_write how, const struct jobs *jobs)
+{
+    for (size_t i = 0; i < jobs->count; i++) {
+        const struct job *job = &jobs->items[i];
+
+        if (how == JOB_INSERT ? job->priority != 0 || job->unique != NULL
+                              : job->has_failed)
+            return false;
+    }
+    return true;
+}
+
+static void put_failure(struct row *row, const struct job *job)
+{
+    put(row, DB_SET, "last_error", DB_TEXT, db_string(job->error));
+    put(row, DB_SET, "stack_trace", DB_TEXT, db_string(job->trace));
+    put(row, DB_SET, "gave_up", DB_TEXT,
+        db_string(job->status != JOB_FAILED ? job->gave_up : NULL));
+    put(row, DB_SET, "hook_tries", DB_INT64, db_integer(job->hook_tries));
+    put(row, DB_SET, "lock_waits", DB_INT64, db_integer(job->lock_waits));
+    put(row, DB_SET, "confirmed_calls", DB_INT64,
+        db_integer(job->confirmed_calls));
+    put(row, DB_SET, "lease_expired", DB_BOOL, db_boolean(job->lease_expired));
+}
+
+static void put_job(struct row *row, enum job_write how, bool plain,
+                    const struct job *job)
 {
     put(row, DB_KEY, "id", DB_UUID, db_uuid(job->id));
     if (how == JOB_UPDATE_IF_OWNED)
@@ -423,13 +458,18 @@ static void put_job(struct row *row, enum job_write how, const struct job *job)
         put(row, DB_SET, "event_id", DB_UUID, db_uuid(job->event_id));
         put(row, DB_SET, "event_size", DB_INT64, db_integer(job->size));
         put(row, DB_SET, "ordering_key", DB_TEXT, db_string(job->key));
+        if (plain)
+            return;
+        put(row, DB_SET, "priority", DB_INT64, db_integer(job->priority));
+        put(row, DB_SET, "unique_text", DB_TEXT, db_string(job->unique));
         return;
     }
     put(row, DB_SET, "attempts", DB_INT64, db_integer(job->attempts));
     put(row, DB_SET, "claim_token", DB_UUID,
         job->status == JOB_RUNNING ? db_uuid(job->token) : db_null());
-    put(row, DB_SET, "last_error", DB_TEXT, db_string(job->error));
     put_time(row, "last_attempt_at", job->attempted_at);
+    if (!plain)
+        put_failure(row, job);
 }
 
 static struct row rows_new(struct arena *arena, size_t count)
@@ -454,15 +494,16 @@ enum status job_store_write(const struct typed_env *env, enum job_write how,
                             const struct jobs *jobs, struct diag *diag)
 {
     enum db_bulk change = how == JOB_DELETE_IF_SAME ? DB_DELETE : DB_UPDATE;
+    const bool plain = are_plain(how, jobs);
     struct row first;
 
     if (jobs->count == 0)
         return STATUS_OK;
     first = rows_new(env->arena, jobs->count);
-    put_job(&first, how, jobs->items);
+    put_job(&first, how, plain, jobs->items);
     for (size_t i = 1; i < jobs->count; i++)
         put_job(&(struct row){first.columns, first.values + i * first.count, 0},
-                how, &jobs->items[i]);
+                how, plain, &jobs->items[i]);
     return queue(env, how == JOB_INSERT ? DB_INSERT : change, TABLE_JOBS,
                  &first, jobs->count, diag);
 }

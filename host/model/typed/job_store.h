@@ -33,18 +33,21 @@ struct job {
     int64_t due_at;
     int attempts;
     struct uuid token; /* stored only while the job is running */
-    const char *error;
-    const char *trace; /* of `error`; see engine/rows/failure_trace.h */
     int64_t attempted_at, retried_at;
-    enum job_status read_as;
-    /* The following members are stored by job_detail.h. */
-    int priority; /* also known for a job that was read from the queue */
+    int priority;
     const char *unique;
+    const char *error;
+    const char *trace;   /* of `gave_up` if that is set, otherwise of `error` */
     const char *gave_up; /* the final error, until on_failed has run */
     int hook_tries;      /* number of times on_failed was started */
-    const char *errors;  /* one JSON object per line */
-    bool has_detail;     /* job_detail_load found a row */
-    bool erred;          /* `error` is new, and belongs in `errors` */
+    int lock_waits;      /* consecutive postponements for a lock */
+    int confirmed_calls; /* most requests that succeeded in a failed attempt */
+    bool lease_expired;  /* the last attempt ended with its lease */
+    const char *errors;  /* see feature/jobs/job_history.h */
+    /* The following members are not stored. */
+    enum job_status read_as;
+    bool has_failed; /* one of the members about failures is or was set */
+    bool erred;      /* `error` is new, and belongs in `errors` */
 };
 
 struct jobs {

@@ -2,7 +2,6 @@
 
 #include "base/map.h"
 #include "model/typed/job_cancelled.h"
-#include "model/typed/job_detail.h"
 #include "sql_statements.h"
 
 #include <stdlib.h>
@@ -234,7 +233,7 @@ enum status job_unique_find(const struct typed_env *env, struct text text,
 {
     struct job_uniques one = {.texts = &text, .count = 1};
 
-    return *env->has_details ? read_jobs(env, &one, jobs, diag) : STATUS_OK;
+    return read_jobs(env, &one, jobs, diag);
 }
 
 /* --- changing ------------------------------------------------------------- */
@@ -383,14 +382,6 @@ static enum status write_lists(const struct typed_env *env,
     return status;
 }
 
-static enum status delete_rows(const struct typed_env *env, struct jobs *jobs,
-                               struct diag *diag)
-{
-    enum status status = job_store_write(env, JOB_DELETE_IF_SAME, jobs, diag);
-
-    return status == STATUS_OK ? job_detail_delete(env, jobs, diag) : status;
-}
-
 /* Whether other jobs may be held until this waiting job has run. */
 static bool holds_key(const struct event_types *types, const struct job *job,
                       int64_t now)
@@ -416,7 +407,7 @@ enum status job_unique_close(const struct typed_env *env,
     for (size_t i = 0; i < uniques->dropped.count; i++)
         if (holds_key(env->types, &uniques->dropped.items[i], now))
             job_add(&holders, &uniques->dropped.items[i], env->arena);
-    status = delete_rows(env, &uniques->dropped, diag);
+    status = job_store_write(env, JOB_DELETE_IF_SAME, &uniques->dropped, diag);
     if (status == STATUS_OK)
         status = job_store_pass_keys(env, &holders, diag);
     if (status == STATUS_OK)
@@ -430,7 +421,7 @@ enum status job_unique_delete(const struct typed_env *env, struct jobs *jobs,
                               struct diag *diag)
 {
     struct job_uniques uniques = {.count = 0};
-    enum status status = delete_rows(env, jobs, diag);
+    enum status status = job_store_write(env, JOB_DELETE_IF_SAME, jobs, diag);
 
     for (size_t i = 0; i < jobs->count; i++)
         job_unique_want(env, &uniques, text_of(jobs->items[i].unique));

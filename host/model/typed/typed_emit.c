@@ -1,7 +1,6 @@
 #include "model/typed/typed_emit.h"
 
 #include "base/map.h"
-#include "model/typed/job_detail.h"
 #include "model/typed/job_routes.h"
 #include "model/typed/job_unique.h"
 #include "store/topic/events/capture.h"
@@ -74,7 +73,6 @@ enum status typed_emit_make(const struct typed_env *env,
                             struct diag *diag)
 {
     int64_t now = clock_now(env->clock);
-    enum status status;
 
     *event = (struct typed_event){.type = type,
                                   .own_id = from->has_id &&
@@ -93,25 +91,16 @@ enum status typed_emit_make(const struct typed_env *env,
         .occurred_nanos = from->occurred_nanos,
         .sequence = MESSAGE_NO_SEQUENCE,
     };
-    status = encode(env, type, from, payload_limit, event, diag);
-    if (status != STATUS_OK ||
-        (from->job.unique.data == NULL && from->job.priority == 0))
-        return status;
-    return job_detail_require(
-        env, from->job.priority != 0 ? "priority" : "unique", diag);
+    return encode(env, type, from, payload_limit, event, diag);
 }
 
 enum status typed_emit_cancel(const struct typed_env *env, struct text unique,
                               struct typed_event *entry, struct diag *diag)
 {
-    enum status status;
-
     *entry = (struct typed_event){.job.unique = arena_copy(env->arena, unique),
                                   .cancels = true,
                                   .repeated = true};
-    status = append_job_check(&entry->job, diag);
-    return status == STATUS_OK ? job_detail_require(env, "unique", diag)
-                               : status;
+    return append_job_check(&entry->job, diag);
 }
 
 /* Metadata is not compared: a repeated request has a new trace and cause. */
@@ -195,7 +184,7 @@ enum status typed_emit_compare(const struct typed_env *env,
 
 static void add_job(const struct typed_env *env,
                     const struct typed_event *event,
-                    const struct declaration *listener, bool marks, int64_t now,
+                    const struct declaration *listener, int64_t now,
                     struct job_uniques *uniques, struct jobs *jobs)
 {
     const struct message *m = &event->message;
@@ -203,8 +192,7 @@ static void add_job(const struct typed_env *env,
         m->id, now, m->key, (int64_t)(m->payload.len + m->metadata.len)};
     struct job job = job_make(env, listener->name, event->type, &entry, now);
 
-    if (marks)
-        job_mark(&job, event);
+    job_mark(&job, event);
     job.created_at = append_job_due(&event->job, now);
     job.priority = event->job.priority;
     job.unique = event->job.unique.data;
@@ -226,12 +214,11 @@ static void add_jobs(const struct typed_env *env,
 
         if (d->delivery.mode == DELIVERY_DEFERRED &&
             declaration_reads(d, event->message.type))
-            add_job(env, event, d, routes->marks, now, uniques, jobs);
+            add_job(env, event, d, now, uniques, jobs);
     }
     for (size_t i = 0; i < routes->count; i++)
         if (strcmp(routes->items[i].type, event->type->name) == 0)
-            add_job(env, event, &routes->items[i].listener, routes->marks, now,
-                    uniques, jobs);
+            add_job(env, event, &routes->items[i].listener, now, uniques, jobs);
 }
 
 /* Appends the jobs to insert, and deletes the replaced and cancelled ones. */
@@ -277,8 +264,6 @@ enum status typed_emit_write(const struct typed_env *env,
         status = typed_store_insert(env, events, count, now, diag);
     if (status == STATUS_OK)
         status = job_store_write(env, JOB_INSERT, &jobs, diag);
-    if (status == STATUS_OK)
-        status = job_detail_insert(env, &jobs, diag);
     if (status == STATUS_OK && env->notify && jobs.count > 0)
         status = notify_send(env->db, diag);
     if (status == STATUS_OK)

@@ -23,7 +23,7 @@ enum status typed_emit_make(const struct typed_env *env,
                             struct diag *diag) MUST_CHECK;
 
 /** Makes an entry that cancels the waiting jobs whose unique text is `unique`.
- * INVALID if the text is invalid or the database lacks the tables. */
+ * INVALID if the text is invalid. */
 enum status typed_emit_cancel(const struct typed_env *env, struct text unique,
                               struct typed_event *entry,
                               struct diag *diag) MUST_CHECK;

@@ -14,12 +14,6 @@
 #include "store/topic/events/append.h"
 #include "store/topic/message.h"
 
-/** Whether the table of job_routes.h can be used. */
-struct job_routes_access {
-    bool usable;
-    int64_t retry_at; /* monotonic; 0 unless the table was lost */
-};
-
 /** The context of the typed store's functions. All fields are borrowed. */
 struct typed_env {
     struct db *db;
@@ -30,12 +24,8 @@ struct typed_env {
     const struct clock *clock;
     bool notify;
     bool strict; /* text has the limits of a column */
-    /* Whether the tables of job_detail.h and job_unique.h can be used. */
-    const bool *has_details;
-    struct job_routes_access *routes; /* or NULL */
     const struct log *log;
-    const char *version;      /* of the scripts */
-    const bool *keeps_traces; /* see engine/rows/failure_trace.h */
+    const char *version; /* of the scripts */
     struct arena *arena;
 };
 

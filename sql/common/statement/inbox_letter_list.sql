@@ -1,6 +1,6 @@
 -- ?1 inbox  ?2 id  ?3 text  ?4 received since  ?5 received until (each NULL: any)
 -- ?6 after this arrival  ?7 limit
-SELECT id, arrival, inbox_name, reason, body_size, received_at
+SELECT id, arrival, inbox_name, reason, body_size, received_at, stack_trace
   FROM ${inbox_letters_table}
  WHERE (?1::text IS NULL OR inbox_name = ?1::text)
    AND (?2::text IS NULL OR id = ?2::text::uuid)

@@ -1,10 +1,12 @@
 -- Pauses and outages of publishers. A publisher without a row is running.
+-- retry_asked says that retry_at comes from the destination's Retry-After.
 CREATE TABLE IF NOT EXISTS ${outbox_publishers_table} (
     publisher_name VARCHAR(255) NOT NULL PRIMARY KEY,
     paused         BOOLEAN NOT NULL DEFAULT FALSE,
     pause_reason   VARCHAR(1000),
     outage         VARCHAR(1000),
-    retry_at       DATETIME(6)
+    retry_at       DATETIME(6),
+    retry_asked    BOOLEAN NOT NULL DEFAULT FALSE
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;
 

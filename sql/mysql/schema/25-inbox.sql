@@ -32,6 +32,7 @@ CREATE TABLE IF NOT EXISTS ${inbox_letters_table} (
     reason      VARCHAR(1000) NOT NULL,
     body_size   BIGINT NOT NULL,
     received_at DATETIME(6) NOT NULL,
+    stack_trace TEXT,
     INDEX idx_${inbox_letters_table}_age (arrival)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;

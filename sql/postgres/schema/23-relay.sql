@@ -1,10 +1,12 @@
 -- Pauses and outages of publishers. A publisher without a row is running.
+-- retry_asked says that retry_at comes from the destination's Retry-After.
 CREATE TABLE IF NOT EXISTS ${outbox_publishers_table} (
     publisher_name VARCHAR(255) COLLATE "C" NOT NULL PRIMARY KEY,
     paused         BOOLEAN NOT NULL DEFAULT FALSE,
     pause_reason   VARCHAR(1000),
     outage         VARCHAR(1000),
-    retry_at       TIMESTAMPTZ
+    retry_at       TIMESTAMPTZ,
+    retry_asked    BOOLEAN NOT NULL DEFAULT FALSE
 );
 
 -- The high-water mark of the outbox's hybrid logical clock is the maximum of

@@ -31,7 +31,8 @@ CREATE TABLE IF NOT EXISTS ${inbox_letters_table} (
     inbox_name  VARCHAR(255) COLLATE "C" NOT NULL,
     reason      TEXT NOT NULL,
     body_size   BIGINT NOT NULL,
-    received_at TIMESTAMPTZ NOT NULL
+    received_at TIMESTAMPTZ NOT NULL,
+    stack_trace TEXT
 );
 
 CREATE INDEX IF NOT EXISTS idx_${inbox_letters_table}_age

@@ -2,6 +2,12 @@
 -- for a retry), held (waits for its key), running, done, failed or blocked.
 -- due_at orders each status: it is the time of the retry if delayed, the expiry of
 -- the lease if running, the end if done or failed, and otherwise created_at.
+--
+-- gave_up is the final error while the job waits for on_failed, and hook_tries
+-- counts the starts of that function. errors has one JSON object per line.
+-- lock_waits counts the consecutive waits for a lock, and confirmed_calls the
+-- HTTP requests that have succeeded in a failed attempt. lease_expired says that
+-- the last attempt ended with its lease.
 CREATE TABLE IF NOT EXISTS ${jobs_table} (
     id              UUID NOT NULL PRIMARY KEY,
     listener        VARCHAR(255) COLLATE "C" NOT NULL,
@@ -16,7 +22,16 @@ CREATE TABLE IF NOT EXISTS ${jobs_table} (
     claim_token     UUID,
     last_error      VARCHAR(1000),
     last_attempt_at TIMESTAMPTZ,
-    retried_at      TIMESTAMPTZ
+    retried_at      TIMESTAMPTZ,
+    priority        INTEGER NOT NULL DEFAULT 0,
+    unique_text     VARCHAR(255) COLLATE "C",
+    gave_up         VARCHAR(1000),
+    hook_tries      INTEGER NOT NULL DEFAULT 0,
+    errors          TEXT,
+    stack_trace     TEXT,
+    lock_waits      INTEGER NOT NULL DEFAULT 0,
+    confirmed_calls INTEGER NOT NULL DEFAULT 0,
+    lease_expired   BOOLEAN NOT NULL DEFAULT FALSE
 );
 
 CREATE INDEX IF NOT EXISTS idx_${jobs_table}_due

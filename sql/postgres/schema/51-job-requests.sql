@@ -1,7 +1,8 @@
 -- Typed events that applications have requested in SQL. A host deletes the row
 -- in the transaction that emits the event. status: pending, blocked (the type is
 -- not declared) or failed. `options` is a JSON object, such as {"after": "5m"}.
--- `attempts` counts the emits that have begun and not ended.
+-- `attempts` counts the emits that have begun and not ended. `retried` says that
+-- an operator has retried the request.
 CREATE TABLE IF NOT EXISTS ${job_requests_table} (
     arrival      BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     id           UUID NOT NULL DEFAULT gen_random_uuid(),
@@ -12,7 +13,8 @@ CREATE TABLE IF NOT EXISTS ${job_requests_table} (
     status       VARCHAR(16) COLLATE "C" NOT NULL DEFAULT 'pending',
     attempts     INTEGER NOT NULL DEFAULT 0,
     claimed_at   TIMESTAMPTZ,
-    last_error   VARCHAR(1000)
+    last_error   VARCHAR(1000),
+    retried      BOOLEAN NOT NULL DEFAULT FALSE
 );
 
 CREATE INDEX IF NOT EXISTS idx_${job_requests_table}_next

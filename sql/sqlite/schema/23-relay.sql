@@ -1,10 +1,12 @@
 -- Pauses and outages of publishers. A publisher without a row is running.
+-- retry_asked says that retry_at comes from the destination's Retry-After.
 CREATE TABLE IF NOT EXISTS ${outbox_publishers_table} (
     publisher_name TEXT NOT NULL PRIMARY KEY,
     paused         INTEGER NOT NULL DEFAULT 0,
     pause_reason   TEXT,
     outage         TEXT,
-    retry_at       TEXT
+    retry_at       TEXT,
+    retry_asked    INTEGER NOT NULL DEFAULT 0
 ) STRICT, WITHOUT ROWID;
 
 -- The high-water mark of the outbox's hybrid logical clock is the maximum of

@@ -31,7 +31,8 @@ CREATE TABLE IF NOT EXISTS ${inbox_letters_table} (
     inbox_name  TEXT NOT NULL,
     reason      TEXT NOT NULL,
     body_size   INTEGER NOT NULL,
-    received_at TEXT NOT NULL
+    received_at TEXT NOT NULL,
+    stack_trace TEXT
 ) STRICT, WITHOUT ROWID;
 
 CREATE INDEX IF NOT EXISTS idx_${inbox_letters_table}_age

@@ -1,7 +1,8 @@
 -- Typed events that applications have requested in SQL. A host deletes the row
 -- in the transaction that emits the event. status: pending, blocked (the type is
 -- not declared) or failed. `options` is a JSON object, such as {"after": "5m"}.
--- `attempts` counts the emits that have begun and not ended.
+-- `attempts` counts the emits that have begun and not ended. `retried` says that
+-- an operator has retried the request.
 CREATE TABLE IF NOT EXISTS ${job_requests_table} (
     arrival      INTEGER NOT NULL PRIMARY KEY,
     id           TEXT NOT NULL DEFAULT (lower(
@@ -16,6 +17,7 @@ CREATE TABLE IF NOT EXISTS ${job_requests_table} (
     attempts     INTEGER NOT NULL DEFAULT 0,
     claimed_at   TEXT,
     last_error   TEXT,
+    retried      INTEGER NOT NULL DEFAULT 0,
     -- Applications insert directly, and a host could not read other forms.
     CHECK (id GLOB replace('xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx', 'x', '[0-9a-f]')),
     CHECK (requested_at GLOB replace('xxxx-xx-xxTxx:xx:xx.xxxxxxZ', 'x', '[0-9]'))

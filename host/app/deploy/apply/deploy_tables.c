@@ -153,13 +153,9 @@ static enum status prepare_features(struct application *app,
                                     const struct script *script,
                                     struct diag *diag)
 {
-    struct http_options *http = http_client_options(app->http);
-    enum status status = feature_run(FEATURE_PREPARE_TABLES, app, script, diag);
+    enum status status = typed_events_create(app, script, diag);
 
     app->has_failure_traces = true;
-    http->keeps_keys = http->reads_keys = true;
-    if (status == STATUS_OK)
-        status = typed_events_create(app, script, diag);
     return status == STATUS_OK ? typed_events_record(app, script, diag)
                                : status;
 }
