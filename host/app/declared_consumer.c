@@ -25,7 +25,6 @@ struct consumer_env declared_consumer_env(const struct application *app)
         .clock = &app->clock,
         .log = &app->log,
         .telemetry = app->telemetry,
-        .keeps_traces = &app->has_failure_traces,
         .partitions = app->settings->partitions,
         .batch = (size_t)app->settings->batch,
         .time_limit = app->settings->limit_time_us,

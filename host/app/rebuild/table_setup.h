@@ -22,11 +22,10 @@ struct table_setup {
     const struct script *script;
     const struct table_setup_item *items;
     size_t count;
-    table_bits host_tables; /* TABLE_BIT of the optional ones to create */
-    bool typed;             /* creates the tables of new typed events */
-    bool renames;           /* applies app/rebuild/projection_rename.h */
-    bool defers; /* leaves the renames for later if a table is in use */
-    bool owes;   /* may leave indexes for later; see owed_tables.h */
+    bool typed;   /* creates the tables of new typed events */
+    bool renames; /* applies app/rebuild/projection_rename.h */
+    bool defers;  /* leaves the renames for later if a table is in use */
+    bool owes;    /* may leave indexes for later; see owed_tables.h */
     const struct declaration *failed; /* set with an error, if it has one */
 };
 

@@ -171,7 +171,7 @@ struct status_consumer {
     int64_t blocked_partitions; /* number of blocked partitions */
     int64_t blocked_by; /* position of the first blocking message, or 0 */
     /* Failure reason of the first blocking message, or "". */
-    const char *blocked_reason;
+    const char *blocked_reason, *blocked_class;
     /* The rate and the remaining time need an earlier report; without one they
      * are UNKNOWN and 0. */
     double rate;           /* messages per second since the earlier report */

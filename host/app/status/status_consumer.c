@@ -6,6 +6,7 @@
 #include "app/status/status_lock.h"
 #include "base/map.h"
 #include "engine/rows/code_note.h"
+#include "engine/rows/failure_columns.h"
 #include "engine/rows/message_copy.h"
 #include "engine/rows/registry.h"
 #include "engine/rows/shadow.h"
@@ -370,6 +371,7 @@ static enum status take_blocked(void *arg, struct db_rows *row,
                                    ? ""
                                    : arena_string(lookup->arena,
                                                   db_get_text(row, 4));
+    consumer->blocked_class = failure_column(row, 5, lookup->arena);
     return STATUS_OK;
 }
 

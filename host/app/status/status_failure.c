@@ -242,15 +242,12 @@ void status_failure_waiting(bool undeclared, const struct status_report *report,
  * function never ran. NULL if the key function failed. */
 static const char *reason_of_message(const struct status_consumer *consumer)
 {
-    static const char *const classes[] = {"revision: ", "decode: "};
+    const char *text = strstr(consumer->blocked_reason, ": ");
 
-    for (size_t i = 0; i < sizeof(classes) / sizeof(*classes); i++) {
-        size_t len = strlen(classes[i]);
-
-        if (strncmp(consumer->blocked_reason, classes[i], len) == 0)
-            return consumer->blocked_reason + len;
-    }
-    return NULL;
+    if (!failure_class_is(consumer->blocked_class, "revision") &&
+        !failure_class_is(consumer->blocked_class, "decode"))
+        return NULL;
+    return text != NULL ? text + 2 : consumer->blocked_reason;
 }
 
 void status_failure_blocked(const struct status_consumer *consumer,
@@ -259,8 +256,8 @@ void status_failure_blocked(const struct status_consumer *consumer,
     const char *reason = reason_of_message(consumer);
 
     /* its key function has not run, or its result was lost */
-    if (strcmp(consumer->blocked_reason, FAILURE_UNFINISHED) == 0 ||
-        strcmp(consumer->blocked_reason, FAILURE_UNFINISHED_PAGE) == 0)
+    if (failure_class_is(consumer->blocked_class, FAILURE_UNFINISHED) ||
+        failure_class_is(consumer->blocked_class, FAILURE_UNFINISHED_PAGE))
         reason = "a host crashed while processing it, so it will be retried "
                  "alone; wait for that retry";
     buffer_printf(sentence, "%s '%s' cannot %s ", consumer->type,

@@ -5,10 +5,8 @@
 #include "engine/core/sources.h"
 #include "sql_statements.h"
 
-#define CLASS "association"
-/* alias_release finds its rows by this beginning of the reason. */
-#define IN_DOUBT         "an earlier message is undelivered"
-#define IN_DOUBT_PATTERN CLASS ": " IN_DOUBT "%"
+#define CLASS    "association"
+#define IN_DOUBT CLASS ".doubt" /* alias_release finds its rows by this */
 
 struct first_key {
     struct arena *arena;
@@ -90,7 +88,7 @@ static enum status read_doubt(const struct consumer *c, struct doubt *doubt,
 {
     const struct db_value params[] = {
         db_string(c->row.id), db_string(c->source),
-        db_string(APPLIER_ALIAS_PREFIX), db_string(IN_DOUBT_PATTERN)};
+        db_string(APPLIER_ALIAS_PREFIX), db_string(IN_DOUBT)};
 
     *doubt = (struct doubt){.blocker = INT64_MAX};
     return db_rows_each(c->env->db, DB_BIND_ALL(SQL_ALIAS_BLOCKER, params),
@@ -160,17 +158,17 @@ enum status alias_park(struct consumer *c, const struct unit *unit,
         status = drain_await_sources(c, position, &cleared, diag);
         *parks = cleared < position;
     }
-    failure_set(failure, true, CLASS,
-                IN_DOUBT " and may still associate a saga with %.*s; this "
-                         "event continues when that message is applied or "
-                         "deleted",
+    failure_set(failure, true, IN_DOUBT,
+                "an earlier message is undelivered and may still associate a "
+                "saga with %.*s; this event continues when that message is "
+                "applied or deleted",
                 TEXT_ARGS(shown));
     return status;
 }
 
 bool alias_is_parking(const struct failure *failure)
 {
-    return strncmp(failure->reason, CLASS ":", strlen(CLASS ":")) == 0;
+    return failure_class_is(failure->class, CLASS);
 }
 
 enum status alias_release(struct consumer *c, bool *any, struct diag *diag)
@@ -190,7 +188,7 @@ enum status alias_release(struct consumer *c, bool *any, struct diag *diag)
     return db_execute(
         c->env->db,
         SQL(ALIAS_RELEASE, db_string(c->row.id), db_string(c->source),
-            db_string(IN_DOUBT_PATTERN),
+            db_string(IN_DOUBT),
             db_integer(upto < doubt.blocker ? upto : doubt.blocker)),
         NULL, diag);
 }

@@ -3,7 +3,6 @@
 #include "base/memory.h"
 #include "engine/batch/alias.h"
 #include "engine/core/observe.h"
-#include "engine/rows/failure_trace.h"
 #include "sql_statements.h"
 
 #include <stdio.h>
@@ -169,10 +168,6 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
     status = undelivered_record(env->db, env->names, c->row.id, c->source,
                                 c->batch.entries, c->batch.nentries, env->ids,
                                 clock_now(env->clock), &c->arena, diag);
-    if (status == STATUS_OK && *env->keeps_traces)
-        status = failure_trace_write(env->db, env->names, c->row.id, c->source,
-                                     c->batch.entries, c->batch.nentries,
-                                     &c->arena, diag);
     for (size_t i = 0; status == STATUS_OK && i < c->batch.nskipping; i++)
         status = skips_record(env->db, c->row.id, c->source,
                               &c->batch.skipping[i], diag);

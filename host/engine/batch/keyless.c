@@ -16,11 +16,11 @@ static bool is_tried_here(const struct consumer *c,
 static bool outranks(const struct undelivered_recorded *a,
                      const struct undelivered_recorded *b)
 {
-    bool unknown_cause = failure_is_crash(a->reason);
+    bool unknown_cause = failure_class_is(a->class, FAILURE_CRASH);
 
     if (a->failure_count != b->failure_count)
         return a->failure_count > b->failure_count;
-    if (unknown_cause != failure_is_crash(b->reason))
+    if (unknown_cause != failure_class_is(b->class, FAILURE_CRASH))
         return !unknown_cause;
     return a->next_retry_at > b->next_retry_at;
 }
@@ -30,7 +30,8 @@ static bool says_the_same(const struct undelivered_recorded *a,
 {
     return a->failure_count == b->failure_count &&
            a->next_retry_at == b->next_retry_at &&
-           failure_is_crash(a->reason) == failure_is_crash(b->reason);
+           failure_class_is(a->class, FAILURE_CRASH) ==
+               failure_class_is(b->class, FAILURE_CRASH);
 }
 
 /* Adds to `differ` the rows of one message that differ from its highest-ranking
@@ -49,7 +50,7 @@ static void align_message(struct consumer *c,
             first = &rows[i];
     if (first == NULL)
         return;
-    failure_recorded(&failure, first->reason);
+    failure_restore(&failure, first->class, first->reason, first->trace);
     entry = arena_alloc(&c->arena, sizeof(*entry));
     *entry = (struct undelivered_entry){
         .status = UNDELIVERED_FAILED,

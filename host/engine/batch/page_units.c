@@ -105,7 +105,7 @@ static void recorded_before(struct consumer *c, const struct message *message,
 {
     struct failure failure;
 
-    failure_recorded(&failure, row->reason);
+    failure_restore(&failure, row->class, row->reason, row->trace);
     for (size_t i = 0; i < poll->npartitions; i++) {
         struct undelivered_entry entry = {
             .message = message,

@@ -35,9 +35,8 @@ struct consumer_env {
     const struct clock *clock;
     const struct log *log;
     struct telemetry telemetry;
-    struct meter *meter;      /* base/telemetry/meter.h; may be NULL */
-    const bool *keeps_traces; /* see engine/rows/failure_trace.h */
-    bool deploying;           /* this process is about to become the owner */
+    struct meter *meter; /* base/telemetry/meter.h; may be NULL */
+    bool deploying;      /* this process is about to become the owner */
     int partitions;
     size_t batch;       /* maximum messages per transaction */
     int64_t time_limit; /* per handler call, in microseconds */

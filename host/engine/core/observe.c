@@ -147,13 +147,10 @@ void observe_passed(struct consumer *c, int64_t messages, int64_t handled)
 
 void observe_failed(struct consumer *c, const struct failure *failure)
 {
-    size_t len = strcspn(failure->reason, ":");
-    char class[16] = "unknown";
+    char class[FAILURE_CLASS_SIZE];
 
-    if (len < sizeof(class)) {
-        memcpy(class, failure->reason, len);
-        class[len] = '\0';
-    }
+    (void)snprintf(class, sizeof(class), "%.*s",
+                   (int)failure_class_stem(failure->class), failure->class);
     c->counters.failed++;
     metrics_add(c->env->telemetry.metrics, METRIC_HANDLER_FAILURES,
                 c->name.name, class, 1);

@@ -85,7 +85,8 @@ recorded_without_key(const struct recorded *recorded,
         const struct undelivered_recorded *row = &recorded->rows[i];
 
         if (row->position == message->position && row->unresolved &&
-            (poll_has(poll, row->partition) || failure_is_crash(row->reason)))
+            (poll_has(poll, row->partition) ||
+             failure_class_is(row->class, FAILURE_CRASH)))
             return row;
     }
     return NULL;
@@ -105,5 +106,5 @@ bool recorded_in(const struct recorded *recorded, const struct message *message,
 bool recorded_counts_page(const struct undelivered_recorded *row)
 {
     return row->status == UNDELIVERED_FAILED &&
-           text_equal(row->reason, text_of(FAILURE_UNFINISHED_PAGE));
+           failure_class_is(row->class, FAILURE_UNFINISHED_PAGE);
 }

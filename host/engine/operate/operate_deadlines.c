@@ -2,6 +2,7 @@
 
 #include "engine/operate/operation.h"
 #include "engine/operate/operation_walk.h"
+#include "engine/rows/failure_columns.h"
 #include "sql_statements.h"
 
 enum { FILTER_PARAMS = 6 + SEARCH_PARAMS };
@@ -83,6 +84,7 @@ static enum status read_row(struct db_rows *row, struct arena *arena,
     d->reason = take(arena, row, 10);
     d->payload = take(arena, row, 11);
     d->message.metadata = take(arena, row, 12);
+    d->trace = failure_column(row, 13, arena);
     return STATUS_OK;
 }
 

@@ -31,7 +31,6 @@ struct deadline_listed {
     struct deadline deadline; /* `message` has the metadata only */
     struct text type;
     enum deadline_status status;
-    const char *trace; /* set by op_deadlines_add_traces; may be NULL */
 };
 
 struct deadline_list {

@@ -207,7 +207,7 @@ static bool counts_more(const struct crash *crash,
         return false;
     return a->kind == ATTEMPT_ON_ERROR || row->failure_count < a->attempt ||
            (row->failure_count == a->attempt &&
-            text_equal(row->reason, text_of(FAILURE_UNFINISHED)));
+            failure_class_is(row->class, FAILURE_UNFINISHED));
 }
 
 static void raise_row(struct crash *crash,

@@ -10,7 +10,6 @@ static enum status record(const struct consumer_env *env,
                           int64_t *rows, struct diag *diag)
 {
     const struct message message = {.id = a->message_id};
-    const struct text unknown_cause = TEXT_LITERAL(FAILURE_UNFINISHED);
     struct db_value next_at = db_null();
     char id[UUID_TEXT_LEN + 1];
     int64_t now;
@@ -27,7 +26,8 @@ static enum status record(const struct consumer_env *env,
         SQL(DEADLINE_CHARGE, db_string(id), db_integer(a->attempt),
             db_string(deadline_status_word(again ? DEADLINE_FAILED
                                                  : DEADLINE_DEAD_LETTER)),
-            next_at, db_string(failure->reason), db_text_value(unknown_cause)),
+            next_at, db_string(failure->reason), db_string(FAILURE_UNFINISHED),
+            db_string(failure->class)),
         rows, diag);
 }
 

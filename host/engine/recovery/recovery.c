@@ -189,7 +189,7 @@ static bool is_second_death(const struct consumer *c, const struct poll *poll,
             return true;
         if (poll_has(poll, p) &&
             row->position > c->checkpoints.stored.position[p] &&
-            text_equal(row->reason, text_of(FAILURE_UNFINISHED)) &&
+            failure_class_is(row->class, FAILURE_UNFINISHED) &&
             !recovery_count_is_own(c, row))
             return true;
     }

@@ -45,7 +45,7 @@ void recovery_count_keep(struct consumer *c, const struct poll *poll,
 
 static void set_reason(struct failure *failure)
 {
-    failure_recorded(failure, text_of(FAILURE_UNFINISHED));
+    failure_unfinished(failure, false);
 }
 
 /*
@@ -139,7 +139,7 @@ void recovery_count_flag(const struct consumer *c, struct undelivered_row *row)
 {
     /* If the row's reason is an error other than a crash, its counted attempt
      * has already finished. */
-    row->counted = failure_is_crash(row->reason) &&
+    row->counted = failure_class_is(row->class, FAILURE_CRASH) &&
                    is_own(c, row->message.position, row->partition, row->key,
                           row->unresolved, row->failure_count);
 }
@@ -204,7 +204,7 @@ enum status recovery_count_undo_row(struct consumer *c,
     failed = arena_alloc(&c->arena, (count + 1) * sizeof(*failed));
     for (size_t i = 0; i < count; i++)
         if (recovery_count_is_own(c, &rows[i]) &&
-            text_equal(rows[i].reason, TEXT_LITERAL(FAILURE_UNFINISHED)))
+            failure_class_is(rows[i].class, FAILURE_UNFINISHED))
             failed[nfailed++] = (struct undelivered_failed){rows[i].id, entry};
     return undelivered_fail(c->env->db, c->env->names, failed, nfailed,
                             &c->arena, diag);

@@ -74,7 +74,7 @@ static void begin(struct count *count, const struct poll *poll,
     size_t partitions = (size_t)c->checkpoints.reached.partitions;
     struct failure failure;
 
-    failure_recorded(&failure, text_of(FAILURE_UNFINISHED_PAGE));
+    failure_unfinished(&failure, true);
     count->failure = entries_keep_failure(c, &failure);
     count->done = arena_alloc_zero(&c->arena,
                                    partitions * sizeof(*count->done));

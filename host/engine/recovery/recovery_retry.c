@@ -79,7 +79,7 @@ bool recovery_retry_cut(const struct consumer *c, struct undelivered_row *rows,
     size_t safe = 0;
 
     while (safe < *count && !recovery_retry_is_on(c) &&
-           !failure_is_crash(rows[safe].reason))
+           !failure_class_is(rows[safe].class, FAILURE_CRASH))
         safe++;
     if (safe > 0 || *count == 0) {
         *count = safe;

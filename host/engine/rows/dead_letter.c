@@ -1,5 +1,6 @@
 #include "engine/rows/dead_letter.h"
 
+#include "engine/rows/failure_columns.h"
 #include "engine/rows/message_copy.h"
 #include "engine/rows/undelivered.h"
 #include "sql_statements.h"
@@ -22,6 +23,8 @@ enum {
     COLUMN_RECORDED_AT,
     COLUMN_UNRESOLVED,
     COLUMN_COPY,
+    COLUMN_CLASS,
+    COLUMN_TRACE,
 };
 
 struct reading {
@@ -160,9 +163,9 @@ static struct letter take_row(struct reading *r, struct db_rows *rows)
         .failures = db_get_int64(rows, COLUMN_FAILURES),
         .next_retry_at = time_or_none(rows, COLUMN_NEXT_RETRY_AT),
         .recorded_at = db_get_timestamp(rows, COLUMN_RECORDED_AT),
-        .reason = db_is_null(rows, COLUMN_REASON)
-                      ? NULL
-                      : arena_string(arena, db_get_text(rows, COLUMN_REASON)),
+        .reason = failure_column(rows, COLUMN_REASON, arena),
+        .class = failure_column(rows, COLUMN_CLASS, arena),
+        .trace = failure_column(rows, COLUMN_TRACE, arena),
     };
 }
 
@@ -200,6 +203,7 @@ static struct letter keep_letter(const struct reading *r,
     kept.key = arena_copy(arena, row->key);
     kept.status = keep_string(row->status, arena);
     kept.reason = keep_string(row->reason, arena);
+    kept.class = keep_string(row->class, arena);
     kept.type = arena_string(arena, r->message.type.data != NULL
                                         ? r->message.type
                                         : TEXT_LITERAL(""));
@@ -275,6 +279,9 @@ static void on_row(struct reading *r, struct db_rows *rows)
         *letter = keep_letter(r, &row);
     }
     r->matched = r->matched || wanted;
+    /* Only some rows of a keyless message may have the trace. */
+    if (letter->trace == NULL)
+        letter->trace = keep_string(row.trace, r->arena);
     letter->rows = room(r->arena, letter->rows, letter->nrows,
                         sizeof(*letter->rows));
     letter->rows[letter->nrows++] = (struct dead_letter_row){

@@ -50,8 +50,9 @@ struct letter {
         next_retry_at; /* 0 if the retry is due at once or there is no retry */
     int64_t recorded_at;
     const char *reason; /* NULL: the message itself has not failed */
-    const char *trace;  /* set by failure_trace_read; may be NULL */
-    const char *type;   /* message type; "" if unknown */
+    /* Set only with DEAD_LETTER_WHOLE; may be NULL. */
+    const char *class, *trace;
+    const char *type; /* message type; "" if unknown */
     /* The message, set only with DEAD_LETTER_WHOLE. Position 0 means that there
      * is no readable copy. */
     struct message message;

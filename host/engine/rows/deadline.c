@@ -1,5 +1,6 @@
 #include "engine/rows/deadline.h"
 
+#include "engine/rows/failure_columns.h"
 #include "sql_statements.h"
 
 #include <limits.h>
@@ -92,6 +93,8 @@ static enum status take_row(struct db_rows *rows, struct arena *arena,
     };
     d->reason = take_text(rows, 9, arena);
     d->next_at = db_get_timestamp(rows, 10);
+    d->class = failure_column(rows, 11, arena);
+    d->trace = failure_column(rows, 12, arena);
     return STATUS_OK;
 }
 
@@ -180,14 +183,14 @@ enum status deadline_firsts(struct db *db, const struct text *types,
 
 /* --- writing -------------------------------------------------------------- */
 
-enum { COLUMN_COUNT = 5 };
+enum { COLUMN_COUNT = 4 + FAILURE_COLUMN_COUNT };
 
 static const struct db_column columns[COLUMN_COUNT] = {
     {"id", DB_UUID, DB_KEY},
     {"status", DB_TEXT, DB_SET},
     {"attempts", DB_INT64, DB_SET},
     {"next_retry_at", DB_TIMESTAMP, DB_SET},
-    {"failure_reason", DB_TEXT, DB_SET},
+    FAILURE_COLUMNS,
 };
 
 enum status deadline_fail(struct db *db, const struct names *names,
@@ -215,8 +218,7 @@ enum status deadline_fail(struct db *db, const struct names *names,
         v[2] = db_integer(row->attempts);
         v[3] = row->status == DEADLINE_DEAD_LETTER ? db_null()
                                                    : db_timestamp(row->next_at);
-        v[4] = row->failure != NULL ? db_string(row->failure->reason)
-                                    : db_null();
+        failure_columns_fill(v + 4, row->failure);
     }
     return db_queue_bulk(db, DB_UPDATE, table, values, count, -1, diag);
 }

@@ -46,6 +46,7 @@ struct deadline {
     int attempts;        /* failed attempts so far */
     struct text payload; /* JSON; .data is NULL if there is no payload */
     struct text reason;  /* reason of the last failure; .data is NULL if none */
+    const char *class, *trace; /* of that failure; may be NULL */
     /** The deadline as handlers, limits and effects see it. The id is the
      * deadline's id, the position is 0, the type is the name, and occurred_at
      * is the due time. Payload ("null" if absent) and metadata are those that

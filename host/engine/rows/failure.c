@@ -10,7 +10,8 @@ void failure_set(struct failure *failure, bool permanent, const char *class,
                  const char *format, ...)
 {
     char raw[FAILURE_REASON_SIZE];
-    int used = snprintf(raw, sizeof(raw), "%s: ", class);
+    int used = snprintf(raw, sizeof(raw),
+                        "%.*s: ", (int)failure_class_stem(class), class);
     size_t cut;
     va_list args;
 
@@ -19,6 +20,9 @@ void failure_set(struct failure *failure, bool permanent, const char *class,
     failure->snooze_us = 0;
     failure->blame = BLAME_UNKNOWN;
     failure->trace[0] = '\0';
+    /* `class` may be the failure's own. */
+    if (class != failure->class)
+        (void)snprintf(failure->class, sizeof(failure->class), "%s", class);
     va_start(args, format);
     vsnprintf(raw + used, sizeof(raw) - (size_t)used, format, args);
     va_end(args);
@@ -87,13 +91,33 @@ void failure_add(struct failure *failure, const char *format, ...)
     memcpy(failure->reason + len, added, strlen(added) + 1);
 }
 
-void failure_recorded(struct failure *failure, struct text reason)
+void failure_restore(struct failure *failure, const char *class,
+                     struct text reason, const char *trace)
 {
     failure->permanent = failure->waits = failure->dead_letter = false;
     failure->snooze_us = 0;
     failure->blame = BLAME_UNKNOWN;
-    failure->trace[0] = '\0';
+    text_clean(text_of(class != NULL ? class : ""), failure->class,
+               sizeof(failure->class));
     text_clean(reason, failure->reason, sizeof(failure->reason));
+    text_clean(text_of(trace != NULL ? trace : ""), failure->trace,
+               sizeof(failure->trace));
+}
+
+void failure_recorded(struct failure *failure, struct text reason)
+{
+    failure_restore(failure, NULL, reason, NULL);
+}
+
+void failure_unfinished(struct failure *failure, bool page)
+{
+    if (page)
+        failure_set(failure, false, FAILURE_UNFINISHED_PAGE,
+                    "the host that had this message, or some behind it, in "
+                    "hand ended without a word");
+    else
+        failure_set(failure, false, FAILURE_UNFINISHED,
+                    "the host that made this attempt ended without a word");
 }
 
 void failure_cause(const struct failure *failure, char out[FAILURE_CAUSE_SIZE])
@@ -107,10 +131,15 @@ void failure_cause(const struct failure *failure, char out[FAILURE_CAUSE_SIZE])
                    reason);
 }
 
-bool failure_is_crash(struct text reason)
+size_t failure_class_stem(const char *class)
 {
-    static const char class[] = "crash:";
+    return strcspn(class, ".");
+}
 
-    return reason.len >= sizeof(class) - 1 &&
-           memcmp(reason.data, class, sizeof(class) - 1) == 0;
+bool failure_class_is(const char *class, const char *wanted)
+{
+    const size_t len = strlen(wanted);
+
+    return class != NULL && strncmp(class, wanted, len) == 0 &&
+           (class[len] == '\0' || class[len] == '.');
 }

@@ -1,7 +1,7 @@
 /*
  * Failure -- why a message could not be applied. It is stored in the
- * undelivered row (failure_reason, at most 1,000 characters) and shown by
- * `status`.
+ * failed row, as failure_class, failure_reason (at most 1,000 characters) and
+ * stack_trace. The reason is only for people; code decides by the class.
  */
 #ifndef HOST_ENGINE_ROWS_FAILURE_H
 #define HOST_ENGINE_ROWS_FAILURE_H
@@ -15,6 +15,7 @@
 #define FAILURE_REASON_CHARS 1000
 #define FAILURE_REASON_SIZE  (4 * FAILURE_REASON_CHARS + 1)
 
+#define FAILURE_CLASS_SIZE 33
 #define FAILURE_CAUSE_SIZE 256
 #define FAILURE_TRACE_SIZE 2048
 
@@ -26,13 +27,14 @@ struct failure {
     bool dead_letter;  /* permanent, and a dead letter under any policy */
     int64_t snooze_us; /* moontide.snooze: the delay that it asked for */
     enum blame blame;
+    char class[FAILURE_CLASS_SIZE];
     char reason[FAILURE_REASON_SIZE];
     /* The script's stack, innermost frame first and one per line; may be "". */
     char trace[FAILURE_TRACE_SIZE];
 };
 
-/** Fills `failure`. `class` is one word of: error, timeout, memory, sql,
- * unique, state, key, decode, row, late, revision, limit, crash, unknown. */
+/** Fills `failure`. `class` is one word, such as error, timeout or crash; see
+ * front/codes. A subclass may follow after a dot, which users do not see. */
 void failure_set(struct failure *failure, bool permanent, const char *class,
                  const char *format, ...) PRINTF_LIKE(4, 5);
 
@@ -61,21 +63,28 @@ void failure_add(struct failure *failure, const char *format, ...)
  * the words before the first colon. */
 void failure_cause(const struct failure *failure, char out[FAILURE_CAUSE_SIZE]);
 
-/** Whether a stored reason says that the attempt crashed its process. */
-bool failure_is_crash(struct text reason);
+/** The length of a class without its subclass. */
+size_t failure_class_stem(const char *class);
 
-/** The reason stored for an attempt that is recorded in advance. It remains if
- * the host dies during the attempt. */
-#define FAILURE_UNFINISHED                                                     \
-    "crash: the host that made this attempt ended without a word"
+/** Whether `class`, which may be NULL, is `wanted` or one of its subclasses. */
+bool failure_class_is(const char *class, const char *wanted);
 
-/** The reason stored for the first message of a page whose attempt is recorded
- * in advance. It remains if the host dies during the page. */
-#define FAILURE_UNFINISHED_PAGE                                                \
-    "crash: the host that had this message, or some behind it, in hand ended " \
-    "without a word"
+/* The attempt crashed its process. */
+#define FAILURE_CRASH "crash"
+/* An attempt that is recorded in advance. The class remains if the host dies
+ * during the attempt. */
+#define FAILURE_UNFINISHED FAILURE_CRASH ".unfinished"
+/* Likewise, in the row of the first message of a page. */
+#define FAILURE_UNFINISHED_PAGE FAILURE_CRASH ".page"
 
-/** Fills `failure` from a stored reason. */
+/** Fills `failure` with FAILURE_UNFINISHED or FAILURE_UNFINISHED_PAGE. */
+void failure_unfinished(struct failure *failure, bool page);
+
+/** Fills `failure` from the columns of a row. NULL counts as "". */
+void failure_restore(struct failure *failure, const char *class,
+                     struct text reason, const char *trace);
+
+/** Fills `failure` from a reason alone. Its class is "". */
 void failure_recorded(struct failure *failure, struct text reason);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "engine/rows/delivery_name.h"
+#include "engine/rows/failure_columns.h"
 #include "engine/rows/message_copy.h"
 #include "sql_statements.h"
 
@@ -43,11 +44,11 @@ enum {
     COLUMN_STATUS,
     COLUMN_FAILURES,
     COLUMN_NEXT_RETRY,
-    COLUMN_REASON,
     COLUMN_RECORDED_AT,
     COLUMN_UNRESOLVED,
     COLUMN_COPY,
-    COLUMNS,
+    COLUMN_FAILURE,
+    COLUMNS = COLUMN_FAILURE + FAILURE_COLUMN_COUNT,
 };
 
 static const struct db_column columns[COLUMNS] = {
@@ -61,10 +62,10 @@ static const struct db_column columns[COLUMNS] = {
     [COLUMN_STATUS] = {"status", DB_TEXT, DB_SET},
     [COLUMN_FAILURES] = {"failure_count", DB_INT64, DB_SET},
     [COLUMN_NEXT_RETRY] = {"next_retry_at", DB_TIMESTAMP, DB_SET},
-    [COLUMN_REASON] = {"failure_reason", DB_TEXT, DB_SET},
     [COLUMN_RECORDED_AT] = {"recorded_at", DB_TIMESTAMP, DB_SET},
     [COLUMN_UNRESOLVED] = {"unresolved", DB_BOOL, DB_SET},
     [COLUMN_COPY] = {"message_copy", DB_TEXT, DB_SET},
+    FAILURE_COLUMNS,
 };
 
 static struct db_value retry_time(const struct undelivered_entry *entry)
@@ -112,8 +113,7 @@ enum status undelivered_record(struct db *db, const struct names *names,
         v[COLUMN_STATUS] = db_string(status_words[e->status]);
         v[COLUMN_FAILURES] = db_integer(e->failure_count);
         v[COLUMN_NEXT_RETRY] = retry_time(e);
-        v[COLUMN_REASON] = db_string(e->failure != NULL ? e->failure->reason
-                                                        : NULL);
+        failure_columns_fill(v + COLUMN_FAILURE, e->failure);
         v[COLUMN_RECORDED_AT] = db_timestamp(now_us);
         v[COLUMN_UNRESOLVED] = db_boolean(e->unresolved);
         v[COLUMN_COPY] = db_text_value(arena_copy(arena, buffer_text(&copy)));
@@ -135,17 +135,17 @@ enum {
     FAIL_ID,
     FAIL_STATUS,
     FAIL_COUNT,
-    FAIL_REASON,
     FAIL_RETRY,
-    FAIL_COLUMNS
+    FAIL_FAILURE,
+    FAIL_COLUMNS = FAIL_FAILURE + FAILURE_COLUMN_COUNT,
 };
 
 static const struct db_column fail_columns[FAIL_COLUMNS] = {
     [FAIL_ID] = {"id", DB_TEXT, DB_KEY},
     [FAIL_STATUS] = {"status", DB_TEXT, DB_SET},
     [FAIL_COUNT] = {"failure_count", DB_INT64, DB_SET},
-    [FAIL_REASON] = {"failure_reason", DB_TEXT, DB_SET},
     [FAIL_RETRY] = {"next_retry_at", DB_TIMESTAMP, DB_SET},
+    FAILURE_COLUMNS,
 };
 
 enum status undelivered_fail(struct db *db, const struct names *names,
@@ -173,7 +173,7 @@ enum status undelivered_fail(struct db *db, const struct names *names,
         v[FAIL_ID] = db_string(rows[i].id);
         v[FAIL_STATUS] = db_string(status_words[e->status]);
         v[FAIL_COUNT] = db_integer(e->failure_count);
-        v[FAIL_REASON] = db_string(e->failure->reason);
+        failure_columns_fill(v + FAIL_FAILURE, e->failure);
         v[FAIL_RETRY] = retry_time(e);
     }
     return db_queue_bulk(db, DB_UPDATE, table, values, count, -1, diag);
@@ -183,7 +183,7 @@ enum status undelivered_move(struct db *db, const struct names *names,
                              const struct undelivered_moved *rows, size_t count,
                              struct arena *arena, struct diag *diag)
 {
-    enum { WIDTH = 8 };
+    enum { WIDTH = 7 + FAILURE_COLUMN_COUNT };
     static const struct db_column moved[WIDTH] = {
         {"id", DB_TEXT, DB_KEY},
         {"resolved_key", DB_TEXT, DB_SET},
@@ -191,8 +191,8 @@ enum status undelivered_move(struct db *db, const struct names *names,
         {"partition_no", DB_INT64, DB_SET},
         {"status", DB_TEXT, DB_SET},
         {"failure_count", DB_INT64, DB_SET},
-        {"failure_reason", DB_TEXT, DB_SET},
-        {"next_retry_at", DB_TIMESTAMP, DB_SET}};
+        {"next_retry_at", DB_TIMESTAMP, DB_SET},
+        FAILURE_COLUMNS};
     struct db_table *table;
     struct db_value *values, *v;
 
@@ -210,7 +210,8 @@ enum status undelivered_move(struct db *db, const struct names *names,
         *v++ = db_string(status_words[UNDELIVERED_WAITING]);
         *v++ = db_integer(0);
         *v++ = db_null();
-        *v++ = db_null();
+        failure_columns_fill(v, NULL);
+        v += FAILURE_COLUMN_COUNT;
     }
     return db_queue_bulk(db, DB_UPDATE, table, values, count, -1, diag);
 }
@@ -353,7 +354,9 @@ static enum status row_take(struct db_rows *rows, struct arena *arena,
     row->failure_count = failures_take(db_get_int64(rows, 5));
     row->unresolved = db_get_bool(rows, 6);
     row->reason = text_take(rows, 8, arena);
-    row->holds = db_get_bool(rows, 9);
+    row->class = failure_column(rows, 9, arena);
+    row->trace = failure_column(rows, 10, arena);
+    row->holds = db_get_bool(rows, 11);
     if (row->has_copy)
         copy_take(copy, arena, row);
     row->message.position = db_get_int64(rows, 1);
@@ -443,6 +446,8 @@ static enum status recorded_take(struct db_rows *rows, struct arena *arena,
         .unresolved = db_get_bool(rows, 6),
         .reason = text_take(rows, 7, arena),
         .next_retry_at = db_is_null(rows, 8) ? 0 : db_get_timestamp(rows, 8),
+        .class = failure_column(rows, 9, arena),
+        .trace = failure_column(rows, 10, arena),
     };
     return head_take(rows, row->id, &row->status, diag);
 }

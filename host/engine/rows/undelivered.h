@@ -48,6 +48,7 @@ struct undelivered_row {
     enum undelivered_status status;
     int failure_count;
     struct text reason; /* reason of the last failure; .data is NULL if none */
+    const char *class, *trace; /* of that failure; may be NULL */
     bool unresolved;
     bool counted; /* failure_count already includes the coming attempt */
     bool holds;   /* the row is not due, and blocks later rows */
@@ -72,8 +73,9 @@ struct undelivered_recorded {
     struct text key;
     enum undelivered_status status;
     int failure_count;
-    struct text reason;    /* .data is NULL if the message never failed */
-    int64_t next_retry_at; /* 0: none */
+    struct text reason;        /* .data is NULL if the message never failed */
+    const char *class, *trace; /* of that failure; may be NULL */
+    int64_t next_retry_at;     /* 0: none */
     bool unresolved;
 };
 
@@ -164,7 +166,7 @@ struct undelivered_failed {
 };
 
 /** Queues one statement that updates the status, failure count, next retry time
- * and reason of the rows. CONFLICT if a row is gone. `arena` holds the values
+ * and failure of the rows. CONFLICT if a row is gone. `arena` holds the values
  * until they are sent. */
 enum status undelivered_fail(struct db *db, const struct names *names,
                              const struct undelivered_failed *rows,

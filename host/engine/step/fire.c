@@ -27,7 +27,6 @@
 #include "engine/core/batch_target.h"
 #include "engine/core/observe.h"
 #include "engine/rows/deadline.h"
-#include "engine/rows/failure_trace.h"
 #include "engine/step/fire_schedule.h"
 #include "sql_statements.h"
 
@@ -111,7 +110,7 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
         fails(c, batch, u->origin, u->attempt, failure);
     /* take_rows would put a deadline of class `held` before the others of its
      * saga, which must not wait for a removed handler. */
-    if (strncmp(failure->reason, "rollback:", strlen("rollback:")) == 0)
+    if (failure_class_is(failure->class, "rollback"))
         batch->failed[u->origin].failure = entries_keep_failure(c, failure);
     /* A failed deadline blocks neither messages nor other deadlines. */
     return KEY_FREE;
@@ -132,7 +131,8 @@ static void unit_waits(struct consumer *c, void *arg, size_t unit,
 
 static bool is_suspect(const struct consumer *c, const struct deadline *row)
 {
-    return c->fire.recovering > 0 || failure_is_crash(row->reason);
+    return c->fire.recovering > 0 ||
+           failure_class_is(row->class, FAILURE_CRASH);
 }
 
 /* Whether the row holds the count that this process wrote in advance. */
@@ -217,7 +217,7 @@ static enum status count_attempt(struct consumer *c, struct batch *batch,
     };
     struct failure unknown_cause;
 
-    failure_recorded(&unknown_cause, text_of(FAILURE_UNFINISHED));
+    failure_unfinished(&unknown_cause, false);
     counted.failure = entries_keep_failure(c, &unknown_cause);
     c->fire.counted = row->id;
     c->fire.counted_attempts = counted.attempts;
@@ -246,7 +246,7 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
             continue;
         }
         if (!batch->counted && is_spent(c, row)) {
-            failure_recorded(&recorded, row->reason);
+            failure_restore(&recorded, row->class, row->reason, row->trace);
             fails(c, batch, i, row->attempts, &recorded);
             continue;
         }
@@ -265,21 +265,6 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
     }
 }
 
-static enum status write_traces(struct consumer *c,
-                                const struct deadline_failed *failed,
-                                size_t count, struct diag *diag)
-{
-    struct failed_row *rows = arena_alloc(&c->arena, count * sizeof(*rows));
-
-    for (size_t i = 0; i < count; i++)
-        rows[i] = (struct failed_row){failed[i].deadline->id,
-                                      failed[i].failure->reason,
-                                      failed[i].failure->trace};
-    return failure_trace_write_rows(c->env->db, c->env->names,
-                                    TRACE_OF_DEADLINE, rows, count, &c->arena,
-                                    diag);
-}
-
 /* Queues the updates of failed deadlines. Runs before the applier's writes,
  * because a later deadline of the batch may have moved or cancelled a failed
  * deadline. */
@@ -289,7 +274,6 @@ static enum status record_failed(struct consumer *c, void *arg,
     struct batch *batch = arg;
     struct deadline_failed *failed;
     size_t count = 0;
-    enum status status;
 
     /* Deadlines that were cut from the batch stay due. */
     if (c->batch.nunits < batch->units) {
@@ -301,11 +285,8 @@ static enum status record_failed(struct consumer *c, void *arg,
         if (batch->fails[i])
             failed[count++] = batch->failed[i];
     batch->recorded = true;
-    status = deadline_fail(c->env->db, c->env->names, failed, count, &c->arena,
-                           diag);
-    if (status == STATUS_OK && count > 0 && *c->env->keeps_traces)
-        status = write_traces(c, failed, count, diag);
-    return status;
+    return deadline_fail(c->env->db, c->env->names, failed, count, &c->arena,
+                         diag);
 }
 
 static enum status run_units(struct consumer *c, struct batch *batch,
@@ -533,7 +514,6 @@ enum status fire_end(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     char id[UUID_TEXT_LEN + 1];
-    struct text unknown_cause = TEXT_LITERAL(FAILURE_UNFINISHED);
     struct checkpoint_lock lock = {.epoch = 0};
     bool run;
     enum status status;
@@ -547,7 +527,7 @@ enum status fire_end(struct consumer *c, struct diag *diag)
     status = db_execute(env->db,
                         SQL(DEADLINE_UNCOUNT, db_string(id),
                             db_integer(c->fire.counted_attempts),
-                            db_text_value(unknown_cause)),
+                            db_string(FAILURE_UNFINISHED)),
                         NULL, diag);
     status = db_end(env->db, status, diag);
     if (status == STATUS_OK)

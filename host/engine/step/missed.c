@@ -362,10 +362,7 @@ enum status missed_step(struct consumer *c, int64_t key, bool *worked,
 static bool must_keep(const struct missed_ranges *ranges,
                       const struct undelivered_row *row)
 {
-    const struct text prefix = TEXT_LITERAL(CLASS ":");
-    const bool was_missed = row->reason.len >= prefix.len &&
-                            memcmp(row->reason.data, prefix.data, prefix.len) ==
-                                0;
+    const bool was_missed = failure_class_is(row->class, CLASS);
 
     for (size_t i = 0; i < ranges->count; i++) {
         const struct missed_range *r = &ranges->list[i];

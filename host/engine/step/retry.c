@@ -33,7 +33,6 @@
 #include "engine/recovery/recovery_count.h"
 #include "engine/recovery/recovery_retry.h"
 #include "engine/rows/deadline.h"
-#include "engine/rows/failure_trace.h"
 #include "engine/step/missed.h"
 #include "store/source/source.h"
 #include "store/topic/previous_messages.h"
@@ -205,7 +204,7 @@ static enum key_hold row_is_not_tried(struct consumer *c, struct retry *attempt)
         return row_fails(c, attempt, attempt_of(row), &recorded);
     if (!recovery_retry_is_spent(c, row))
         return row_fails(c, attempt, attempt_of(row), row->damage);
-    failure_recorded(&recorded, row->reason);
+    failure_restore(&recorded, row->class, row->reason, row->trace);
     return row_fails(c, attempt, row->failure_count, &recorded);
 }
 
@@ -337,29 +336,6 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
     return STATUS_OK;
 }
 
-/* A row keeps its key and partition, even if its message now has other keys. */
-static enum status write_traces(struct consumer *c, const struct batch *batch,
-                                struct diag *diag)
-{
-    struct undelivered_entry *entries = arena_alloc(
-        &c->arena, batch->count * sizeof(*entries));
-    size_t count = 0;
-
-    for (size_t i = 0; i < batch->count; i++) {
-        const struct retry *a = &batch->attempts[i];
-
-        if (a->failed && !a->outcome.skip)
-            entries[count++] = (struct undelivered_entry){
-                .message = &a->row->message,
-                .key = a->row->key,
-                .partition = a->row->partition,
-                .failure = a->outcome.entry.failure,
-            };
-    }
-    return failure_trace_write(c->env->db, c->env->names, c->row.id, c->source,
-                               entries, count, &c->arena, diag);
-}
-
 /* Deletes applied and skipped rows, and updates failed ones. A DEAD_LETTER_KEY
  * also turns the waiting rows of its key into dead letters. */
 static enum status store_outcomes(struct consumer *c, struct batch *batch,
@@ -389,8 +365,6 @@ static enum status store_outcomes(struct consumer *c, struct batch *batch,
     }
     status = undelivered_fail(env->db, env->names, failed, nfailed, &c->arena,
                               diag);
-    if (status == STATUS_OK && nfailed > 0 && *env->keeps_traces)
-        status = write_traces(c, batch, diag);
     if (status == STATUS_OK)
         status = undelivered_dead_letter_key(env->db, c->row.id, c->source,
                                              dead, ndead, diag);

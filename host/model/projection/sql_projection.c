@@ -176,7 +176,7 @@ static enum status sql_projection_on_error(void *self, const struct unit *unit,
     struct sql_projection *p = self;
 
     *policy = p->declaration->policy.on_error;
-    if (strncmp(failure->reason, SHADOW_CLASS ":", sizeof(SHADOW_CLASS)) == 0) {
+    if (failure_class_is(failure->class, SHADOW_CLASS)) {
         *policy = ON_ERROR_HALT;
         return STATUS_OK;
     }

@@ -5,6 +5,7 @@
 #include "base/map.h"
 #include "base/memory.h"
 #include "engine/rows/deadline.h"
+#include "engine/rows/failure_columns.h"
 #include "sql_statements.h"
 
 #include <string.h>
@@ -284,7 +285,7 @@ static void fold(struct saga_deadlines *d, struct folded *out)
         fold_one(d, &d->changes[i], out);
 }
 
-enum { COLUMN_COUNT = 13 };
+enum { COLUMN_COUNT = 12 + FAILURE_COLUMN_COUNT };
 
 static const struct db_column columns[COLUMN_COUNT] = {
     {"saga_type", DB_TEXT, DB_KEY},
@@ -299,7 +300,7 @@ static const struct db_column columns[COLUMN_COUNT] = {
     {"partition_no", DB_INT64, DB_SET},
     {"status", DB_TEXT, DB_SET},
     {"attempts", DB_INT64, DB_SET},
-    {"failure_reason", DB_TEXT, DB_SET},
+    FAILURE_COLUMNS,
 };
 
 static void fill(const char *saga_type, const struct change *c,
@@ -317,7 +318,7 @@ static void fill(const char *saga_type, const struct change *c,
     v[9] = db_integer(c->of.partition);
     v[10] = db_string(deadline_status_word(DEADLINE_PENDING));
     v[11] = db_integer(0);
-    v[12] = db_null();
+    failure_columns_fill(v + 12, NULL);
 }
 
 static const struct db_table *table_of(const struct names *names,

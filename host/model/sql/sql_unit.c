@@ -3,8 +3,6 @@
 #include "base/backoff.h"
 #include "driver/db/db_race.h"
 
-#define TIMEOUT_CLASS "timeout:"
-
 static enum status undo(struct handler_sql *sql, struct db *db, int outside,
                         enum apply_verdict *verdict, struct diag *diag)
 {
@@ -55,7 +53,7 @@ enum status sql_unit_run(struct handler_sql *sql, struct db *db,
     /* If an earlier call may be the cause, the units are repeated alone. */
     if (handler_sql_call_carries(sql) &&
         (db_is_beyond_savepoints(db) ||
-         strncmp(failure->reason, TIMEOUT_CLASS, strlen(TIMEOUT_CLASS)) == 0))
+         failure_class_is(failure->class, "timeout")))
         return diag_set(diag, STATUS_FAILED, "%s", failure->reason);
     /* Only an immediate append fails at the line of its dispatch. */
     if (db_race_has_failed(db))

@@ -369,7 +369,7 @@ void ctx_http_explain(const struct handler_code *code, struct failure *failure)
     const char *nil = text != NULL ? strstr(text, NIL) : NULL;
 
     if (code->json_error[0] == '\0' || nil == NULL ||
-        strncmp(plain.reason, "error: ", 7) != 0)
+        !failure_class_is(plain.class, "error"))
         return;
     failure_set(failure, plain.permanent, "error",
                 "%.*snil; the last response is not usable JSON: %s%s",

@@ -300,17 +300,12 @@ static const char *where_of(const struct handler_job *job,
  * is at fault. */
 static void add_where(const struct handler_job *job, enum handler_entry entry)
 {
-    char class[32];
     const char *text = strstr(job->failure->reason, ": ");
-    size_t len = text != NULL ? (size_t)(text - job->failure->reason) : 0;
 
-    if (text == NULL || len >= sizeof(class) || has_where(text + 2) ||
-        job->failure->waits)
+    if (text == NULL || has_where(text + 2) || job->failure->waits)
         return;
-    memcpy(class, job->failure->reason, len);
-    class[len] = '\0';
-    failure_set(job->failure, job->failure->permanent, class, "%s: %s",
-                where_of(job, entry), text + 2);
+    failure_set(job->failure, job->failure->permanent, job->failure->class,
+                "%s: %s", where_of(job, entry), text + 2);
 }
 
 /* Derives the seed from the message, so that it gets the same random numbers

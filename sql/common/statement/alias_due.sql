@@ -5,6 +5,8 @@ SELECT due.id::text, due.message_position, due.partition_no, due.resolved_key,
        due.status, due.failure_count, due.unresolved,
        (SELECT message_copy FROM ${consumer_undelivered_messages_table} WHERE id = due.id),
        (SELECT failure_reason FROM ${consumer_undelivered_messages_table} WHERE id = due.id),
+       (SELECT failure_class FROM ${consumer_undelivered_messages_table} WHERE id = due.id),
+       (SELECT stack_trace FROM ${consumer_undelivered_messages_table} WHERE id = due.id),
        due.blocks = 1
   FROM (SELECT *
           FROM (SELECT u.*, FIRST_VALUE(u.blocks) OVER (

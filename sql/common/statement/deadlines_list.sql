@@ -4,7 +4,7 @@
 -- ?10 limit  ?11, ?12 after this due time and id, or NULL
 SELECT id::text, instance_id::text, saga_type, saga_id, name, partition_no, due_at,
        status, attempts, next_retry_at, failure_reason, payload_json,
-       metadata_json
+       metadata_json, stack_trace
   FROM ${saga_deadlines_table} AS d
  WHERE (?1::text IS NULL OR id = ?1::text::uuid)
    AND (?2::text IS NULL OR saga_type = ?2::text)

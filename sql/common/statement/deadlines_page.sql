@@ -5,7 +5,7 @@
 -- ?10 the action: 0 fire, 1 retry, 2 delete  ?11 now  ?12 after id  ?13 up to id
 -- ?14 page size
 SELECT id::text, instance_id::text, saga_type, saga_id, name, partition_no, due_at,
-       status, attempts, next_retry_at, failure_reason, NULL, NULL
+       status, attempts, next_retry_at, failure_reason, NULL, NULL, NULL
   FROM ${saga_deadlines_table} AS d
  WHERE id > ?12::text::uuid AND id <= ?13::text::uuid
    AND (?1::text IS NULL OR id = ?1::text::uuid)

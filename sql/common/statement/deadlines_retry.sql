@@ -5,7 +5,7 @@
 -- ?13 whether all of them are selected  ?14 the selected ids
 UPDATE ${saga_deadlines_table}
    SET status = 'PENDING', attempts = 0, failure_reason = NULL,
-       next_retry_at = ?10::timestamptz
+       failure_class = NULL, stack_trace = NULL, next_retry_at = ?10::timestamptz
  WHERE id > ?11::text::uuid AND id <= ?12::text::uuid
    AND (?1::text IS NULL OR id = ?1::text::uuid)
    AND (?2::text IS NULL OR saga_type = ?2::text)

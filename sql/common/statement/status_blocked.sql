@@ -1,8 +1,13 @@
 -- For each consumer: the number of blocking messages with unknown keys, the
--- number of partitions they block, and the first one's position and reason.
+-- number of partitions they block, and the first one's position, reason and class.
 -- ?1 consumer id, or NULL: of all
 SELECT b.consumer_id::text, b.messages, b.partitions, b.lowest,
        (SELECT MIN(u.failure_reason)
+          FROM ${consumer_undelivered_messages_table} u
+         WHERE u.consumer_id = b.consumer_id
+           AND u.message_position = b.lowest AND u.unresolved
+           AND u.status <> 'DEAD_LETTER'),
+       (SELECT MIN(u.failure_class)
           FROM ${consumer_undelivered_messages_table} u
          WHERE u.consumer_id = b.consumer_id
            AND u.message_position = b.lowest AND u.unresolved

@@ -48,6 +48,8 @@ CREATE TABLE IF NOT EXISTS ${consumer_undelivered_messages_table} (
     recorded_at      DATETIME(6) NOT NULL,
     unresolved       TINYINT(1) NOT NULL CHECK (unresolved IN (0, 1)),
     message_copy     LONGTEXT,
+    failure_class    VARCHAR(32),
+    stack_trace      TEXT,
     CONSTRAINT uq_${consumer_undelivered_messages_table} UNIQUE
         (consumer_id, source_name, message_position, partition_no, key_hash),
     CONSTRAINT fk_${consumer_undelivered_messages_table}_consumer

@@ -6,4 +6,4 @@ UPDATE JSON_TABLE(?2, '$[*]' COLUMNS (id @text_column PATH '$')) AS saga
        FORCE INDEX (uq_${saga_deadlines_table})
     ON d.saga_type = ?1 AND d.saga_id = saga.id
    SET d.next_retry_at = d.due_at
- WHERE d.next_retry_at > d.due_at AND (d.next_retry_at <= ?3 OR d.failure_reason LIKE 'held:%')
+ WHERE d.next_retry_at > d.due_at AND (d.next_retry_at <= ?3 OR d.failure_class = 'held')

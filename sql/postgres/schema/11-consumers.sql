@@ -46,6 +46,8 @@ CREATE TABLE IF NOT EXISTS ${consumer_undelivered_messages_table} (
     recorded_at      TIMESTAMPTZ   NOT NULL,
     unresolved       BOOLEAN       NOT NULL,
     message_copy     TEXT,
+    failure_class    VARCHAR(32)   COLLATE "C",
+    stack_trace      TEXT,
     CONSTRAINT uq_${consumer_undelivered_messages_table} UNIQUE
         (consumer_id, source_name, message_position, partition_no, key_hash),
     CONSTRAINT fk_${consumer_undelivered_messages_table}_consumer

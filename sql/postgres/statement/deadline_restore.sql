@@ -10,5 +10,5 @@ UPDATE ${saga_deadlines_table} AS d SET next_retry_at = d.due_at
                 FROM ${saga_deadlines_table} AS i
                WHERE i.saga_type = ?1::text AND i.saga_id = saga.id
                  AND i.next_retry_at > i.due_at
-                 AND (i.next_retry_at <= ?3::timestamptz OR i.failure_reason LIKE 'held:%')
+                 AND (i.next_retry_at <= ?3::timestamptz OR i.failure_class = 'held')
               OFFSET 0) AS found))

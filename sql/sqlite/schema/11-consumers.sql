@@ -47,6 +47,8 @@ CREATE TABLE IF NOT EXISTS ${consumer_undelivered_messages_table} (
     recorded_at      TEXT    NOT NULL,
     unresolved       INTEGER NOT NULL CHECK (unresolved IN (0, 1)),
     message_copy     TEXT,
+    failure_class    TEXT    CHECK (length(failure_class) <= 32),
+    stack_trace      TEXT,
     CONSTRAINT uq_${consumer_undelivered_messages_table} UNIQUE
         (consumer_id, source_name, message_position, partition_no, key_hash),
     CONSTRAINT fk_${consumer_undelivered_messages_table}_consumer

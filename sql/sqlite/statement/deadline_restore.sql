@@ -3,4 +3,4 @@
 -- ?1 saga type  ?2 saga ids  ?3 now
 UPDATE ${saga_deadlines_table} SET next_retry_at = due_at
  WHERE saga_type = ?1 AND saga_id IN (SELECT value FROM json_each(?2))
-   AND +next_retry_at > due_at AND (+next_retry_at <= ?3 OR failure_reason LIKE 'held:%')
+   AND +next_retry_at > due_at AND (+next_retry_at <= ?3 OR failure_class = 'held')

@@ -1,7 +1,8 @@
 -- A range of the undelivered messages of one consumer and topic, with the
 -- columns of letters_read.
 -- ?1 consumer id  ?2 status, or NULL
--- ?3 message copy: 0 none, 1 the part before the payload, 2 all
+-- ?3 message copy: 0 none, 1 the part before the payload, 2 all, with the
+--    class and stack trace
 -- ?4 position, or NULL  ?5 whether to include messages that only wait
 -- ?6 source  ?7 after position  ?8 up to position
 -- It sorts without the copies, which would otherwise all be in memory at once.
@@ -35,7 +36,9 @@ SELECT s.id, s.consumer_id, s.consumer_type, s.consumer_name, s.source_name,
                     THEN moontide_head('${consumer_undelivered_messages_table}',
                                        'message_copy', u.rowid, 4096)
                     ELSE u.message_copy END
-           WHEN 2 THEN u.message_copy END
+           WHEN 2 THEN u.message_copy END,
+       CASE ?3 WHEN 2 THEN u.failure_class END,
+       CASE ?3 WHEN 2 THEN u.stack_trace END
   FROM sorted s -- SQLite keeps the order of a CROSS JOIN's loops
  CROSS JOIN ${consumer_undelivered_messages_table} u
  WHERE u.id = s.id

@@ -1,7 +1,8 @@
 -- Undelivered messages of one or all consumers, in position order. The rows of
 -- a message with unknown keys are adjacent.
 -- ?1 consumer id, or NULL  ?2 status, or NULL
--- ?3 message copy: 0 none, 1 the part before the payload, 2 all
+-- ?3 message copy: 0 none, 1 the part before the payload, 2 all, with the
+--    class and stack trace
 -- ?4 position, or NULL  ?5 whether to include messages that only wait
 -- ?6 to ?9 the name, type, source and position before which rows may be left out
 -- ?10 limit
@@ -38,7 +39,9 @@ SELECT s.id, s.consumer_id, s.consumer_type, s.consumer_name, s.source_name,
                     THEN moontide_head('${consumer_undelivered_messages_table}',
                                        'message_copy', u.rowid, 4096)
                     ELSE u.message_copy END
-           WHEN 2 THEN u.message_copy END
+           WHEN 2 THEN u.message_copy END,
+       CASE ?3 WHEN 2 THEN u.failure_class END,
+       CASE ?3 WHEN 2 THEN u.stack_trace END
   FROM sorted s -- SQLite keeps the order of a CROSS JOIN's loops
  CROSS JOIN ${consumer_undelivered_messages_table} u
  WHERE u.id = s.id

@@ -9,7 +9,7 @@
 -- ?6 the position after which rows count
 SELECT u.id, u.message_position, u.partition_no, u.resolved_key,
        u.status, u.failure_count, u.unresolved, u.message_copy,
-       u.failure_reason,
+       u.failure_reason, u.failure_class, u.stack_trace,
        u.failure_reason IS NOT NULL
        AND (u.status IN ('HALTED', 'DEAD_LETTER_KEY')
             OR u.status = 'FAILED' AND u.next_retry_at IS NOT NULL

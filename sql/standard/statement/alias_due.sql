@@ -1,6 +1,6 @@
 -- A key is blocked if its first message is.
 SELECT u.id, u.message_position, u.partition_no, u.resolved_key, u.status, u.failure_count,
-       u.unresolved, u.message_copy, u.failure_reason, @blocks(u)
+       u.unresolved, u.message_copy, u.failure_reason, u.failure_class, u.stack_trace, @blocks(u)
   FROM ${consumer_undelivered_messages_table} AS u
   JOIN ${consumer_checkpoints_table} AS k
     ON k.consumer_id = u.consumer_id AND k.source_name = u.source_name

@@ -252,7 +252,7 @@ static void deliver_row(struct transfer *x, const struct units *u,
     }
     if (row->reason.data != NULL) {
         failure = arena_alloc(&x->batch, sizeof(*failure));
-        failure_recorded(failure, row->reason);
+        failure_restore(failure, row->class, row->reason, row->trace);
     }
     deliver(x, u, row->status, failure, row->failure_count);
 }

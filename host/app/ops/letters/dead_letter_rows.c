@@ -14,12 +14,6 @@ struct table {
     struct buffer out;
 };
 
-bool dead_letter_rows_has_class(const struct dead_letter_rows *s,
-                                const char *prefix)
-{
-    return strncmp(s->letter->reason, prefix, strlen(prefix)) == 0;
-}
-
 void dead_letter_rows_learn_value(struct dead_letter_rows *s, struct text value)
 {
     struct arena *arena = &s->call->arena;
@@ -70,7 +64,7 @@ static bool is_duplicate(const struct dead_letter_rows *s, struct text value)
 {
     const char *at = s->letter->reason, *end;
 
-    if (value.len == 0 || !dead_letter_rows_has_class(s, "unique:"))
+    if (value.len == 0 || !failure_class_is(s->letter->class, "unique"))
         return false;
     end = at + strlen(at);
     while ((at = memmem(at + 1, (size_t)(end - at - 1), value.data,

@@ -49,10 +49,6 @@ enum dead_letter_choice {
     ROWS_NAMED, /* like ROWS_OWN, and the spec creates the table */
 };
 
-/** Whether the failure's reason starts with a class, such as "unique:". */
-bool dead_letter_rows_has_class(const struct dead_letter_rows *s,
-                                const char *prefix);
-
 /** Adds a copy of the value to the known values, if it could be a key. */
 void dead_letter_rows_learn_value(struct dead_letter_rows *s,
                                   struct text value);

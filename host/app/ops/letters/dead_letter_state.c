@@ -87,13 +87,13 @@ static enum status add_state(struct dead_letter_rows *s, struct diag *diag)
             status = add_overtaken_model(s, &added, diag);
         if (status == STATUS_OK && !added)
             status = add_table(s, s->app->db, d->table, ROWS_OF_KEY, diag);
-        if (status == STATUS_OK && dead_letter_rows_has_class(s, "unique:"))
+        if (status == STATUS_OK && failure_class_is(s->letter->class, "unique"))
             status = add_table(s, s->app->db, d->table, ROWS_OF_OTHER_KEYS,
                                diag);
         return status;
     }
-    if (dead_letter_rows_has_class(
-            s, "unknown:")) /* no saga existed for the message */
+    /* No saga existed for the message. */
+    if (failure_class_is(s->letter->class, "unknown"))
         return STATUS_OK;
     if (overtaken && (d->kind == DECLARATION_SAGA || d->tables_file != NULL))
         op_note(s->notes, "this dead letter does not block its key, so later "

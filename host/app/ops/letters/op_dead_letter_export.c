@@ -175,7 +175,7 @@ static enum status run_export(struct op_call *call, struct diag *diag)
     if (spec.masked)
         op_note(&result->notes, "secrets were replaced by ***N; use test "
                                 "values if the failure depends on them");
-    if (failure_is_crash(text_of(found.items->reason)))
+    if (failure_class_is(found.items->class, FAILURE_CRASH))
         op_note(&result->notes, "this message ended its worker, and may also "
                                 "end or hang the test process");
     return STATUS_OK;

@@ -1,9 +1,7 @@
 /* Operations on undelivered messages. */
 #include "app/ops/op_subject.h"
 #include "app/ops/ops.h"
-#include "app/optional_tables.h"
 #include "engine/operate/operate_dead_letters.h"
-#include "engine/rows/failure_trace.h"
 
 static const char *const statuses[] = {
     "FAILED", "WAITING", "HALTED", "DEAD_LETTER_KEY", "DEAD_LETTER", NULL};
@@ -222,9 +220,6 @@ static enum status read_letters(struct op_call *call, struct op_page *page,
                           page->limit,
                           page->details ? DEAD_LETTER_WHOLE : DEAD_LETTER_TYPE,
                           &call->arena, &letters, diag);
-    if (status == STATUS_OK && page->details && letters.count > 0 &&
-        optional_tables_can_read(call->context.app, TABLE_FAILURE_TRACES))
-        status = failure_trace_read(call->env.db, &letters, &call->arena, diag);
     op_page_fill(page, letters.items, letters.count, letters.more,
                  letters.total);
     return status;

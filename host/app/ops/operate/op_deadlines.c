@@ -1,7 +1,6 @@
 #include "app/ops/operate/op_deadlines.h"
 
 #include "app/ops/op_subject.h"
-#include "app/ops/op_traces.h"
 
 #define ADVICE                                                                 \
     "the saga would wait forever without it; use `moontide sagas retry TYPE "  \
@@ -96,24 +95,6 @@ static enum status check_delete(struct op_call *call, struct diag *diag)
     return check_selection(call, diag);
 }
 
-enum status op_deadlines_add_traces(struct op_call *call,
-                                    struct deadline_list *list,
-                                    struct diag *diag)
-{
-    struct failed_row *rows = arena_alloc(&call->arena,
-                                          list->count * sizeof(*rows) + 1);
-    enum status status;
-
-    for (size_t i = 0; i < list->count; i++)
-        rows[i] = (struct failed_row){
-            .id = list->items[i].deadline.id,
-            .reason = list->items[i].deadline.reason.data};
-    status = op_traces_read(call, TRACE_OF_DEADLINE, rows, list->count, diag);
-    for (size_t i = 0; i < list->count; i++)
-        list->items[i].trace = rows[i].trace;
-    return status;
-}
-
 static void deadline_members(struct result *r, const void *value)
 {
     const struct deadline_listed *item = value;
@@ -131,7 +112,7 @@ static void deadline_members(struct result *r, const void *value)
     result_integer(r, "partition", d->partition);
     if (!result_details(r))
         return;
-    result_string(r, "stack_trace?|null", item->trace);
+    result_string(r, "stack_trace?|null", d->trace);
     result_id(r, "instance_id?", &d->instance);
     result_document(r, "payload?|null", d->payload);
     result_document(r, "metadata?|null", d->message.metadata);
@@ -178,8 +159,6 @@ static enum status read_deadlines(struct op_call *call, struct op_page *page,
     if (status == STATUS_OK)
         status = operate_deadlines_list(&call->env, &filter, page->limit,
                                         &call->arena, &list, diag);
-    if (status == STATUS_OK && page->details)
-        status = op_deadlines_add_traces(call, &list, diag);
     op_page_fill(page, list.items, list.count, list.more, list.total);
     return status;
 }

@@ -12,9 +12,4 @@ extern const struct op op_deadlines[];
 /** Describes a struct deadline_listed. */
 extern const struct result_type op_deadline_type;
 
-/** Sets the `trace` of each listed deadline that has one. */
-enum status op_deadlines_add_traces(struct op_call *call,
-                                    struct deadline_list *list,
-                                    struct diag *diag) MUST_CHECK;
-
 #endif

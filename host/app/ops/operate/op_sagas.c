@@ -289,8 +289,6 @@ static enum status run_show(struct op_call *call, struct diag *diag)
         status = operate_deadlines_list(env, &filter, DEADLINES_SHOWN,
                                         &call->arena, &shown->deadlines, diag);
     if (status == STATUS_OK)
-        status = op_deadlines_add_traces(call, &shown->deadlines, diag);
-    if (status == STATUS_OK)
         status = saga_step_operate_read(env, &subject, &call->arena,
                                         &shown->steps, diag);
     if (status == STATUS_OK)

@@ -1,12 +1,13 @@
 #include "feature/erasure/copies/erasure_letters.h"
 
+#include "engine/rows/failure.h"
 #include "engine/rows/message_copy.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
 
 struct letter_row {
     struct uuid id;
-    struct text consumer, copy, reason;
+    struct text consumer, copy, class;
 };
 
 struct letters {
@@ -71,13 +72,12 @@ static enum status rewrite_row(struct erasure_work *work,
     status = erasure_work_update(work, table, "id", row->id, "message_copy",
                                  buffer_text(&text), diag);
     /* A reason may quote the message in any form, so only its class stays. */
-    if (status == STATUS_OK && row->reason.data != NULL &&
-        strncmp(row->reason.data, "revision:", strlen("revision:")) != 0) {
+    if (status == STATUS_OK && row->class.data != NULL &&
+        !failure_class_is(row->class.data, "revision")) {
         buffer_clear(&text);
-        buffer_printf(
-            &text, "%.*s: (erased; retry to see the error)",
-            (int)strspn(row->reason.data, "abcdefghijklmnopqrstuvwxyz"),
-            row->reason.data);
+        buffer_printf(&text, "%.*s: (erased; retry to see the error)",
+                      (int)failure_class_stem(row->class.data),
+                      row->class.data);
         status = erasure_work_update(work, table, "id", row->id,
                                      "failure_reason", buffer_text(&text),
                                      diag);
