@@ -94,15 +94,14 @@ static enum status begin_causes(struct application *app,
 
 enum status installation_name_apply(struct application *app, struct diag *diag)
 {
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     enum status status;
 
     if (is_stored(app) && !lacks_causes(app))
         return STATUS_OK;
-    status = state_table_open(&state, app->db, &app->settings->names, diag);
     /* Hosts that start together must agree on where the name begins. */
-    if (status == STATUS_OK)
-        status = db_begin_schema(app->db, diag);
+    status = db_begin_schema(app->db, diag);
     if (status == STATUS_OK)
         status = installation_read(&app->installation, &state, diag);
     if (status == STATUS_OK && !is_stored(app))
@@ -119,14 +118,13 @@ enum status installation_name_refresh(struct application *app,
                                       struct diag *diag)
 {
     const int64_t now = clock_now(&app->clock);
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     enum status status;
 
     if (now - app->installation_read_at < running_hosts_timeout(app))
         return STATUS_OK;
-    status = state_table_open(&state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = installation_read(&app->installation, &state, diag);
+    status = installation_read(&app->installation, &state, diag);
     if (status == STATUS_OK)
         app->installation_read_at = now;
     return status;

@@ -24,7 +24,7 @@ local microseconds = require "moontide.testing_time"
 local seen = require("moontide.testing_warnings").seen
 local stored = require "moontide.testing_rows"
 local warn_of_negation = require "moontide.testing_negations"
-local warn_of_words = require("moontide.testing_support").warn_of_words
+local check_words = require("moontide.testing_support").check_words
 
 local assertions = {}
 
@@ -309,7 +309,7 @@ local CLOCKS_APART = 1000000
 -- so long after what the saga has done last.
 function assertions.scheduled_in(state, arguments)
   local saga, name, duration, filter = saga_of(arguments[1], "scheduled_in"), arguments[2], arguments[3], arguments[4]
-  warn_of_words(filter, { "payload" }, "scheduled_in")
+  check_words(filter or {}, { "payload" }, "scheduled_in")
   local wanted = type(duration) == "number" and duration * 1000000
     or duration ~= nil and require("moontide.core").duration(duration)
   if duration ~= nil and not wanted then

@@ -221,7 +221,7 @@ end
 ---@param d table
 ---@param tag string
 ---@param parts table<string, boolean>? the parts that have the tag
----@param wrapped boolean? puts each list into an object, which the trigger of 0.3.0 leaves to the scripts
+---@param wrapped boolean? puts each list into an object; stored rules depend on this form
 ---@return string
 local function paths_of(scope, d, tag, parts, wrapped)
   -- A renamed type is split at its newest revision too; see event_renamed.h.

@@ -6,7 +6,7 @@ local compare = require "moontide.testing_compare"
 local event_types = require("moontide.declare_strict").event_types
 local flat_tables = require "moontide.flat_tables"
 local strict = require "moontide.testing_strict"
-local warn_of_words = require("moontide.testing_support").warn_of_words
+local check_words = require("moontide.testing_support").check_words
 
 local difference, plain, show = compare.difference, compare.plain, compare.show
 
@@ -246,7 +246,7 @@ function Given:when(command, args, options)
   elseif not d.command_functions[command] then
     error(("aggregate '%s' has no command '%s'"):format(d.name, tostring(command)), 2)
   end
-  warn_of_words(options, { "metadata", "now" }, "when")
+  check_words(options or {}, { "metadata", "now" }, "when")
   local now = options and options.now or self.now
   local asked = {
     now = now ~= nil and (kit.core.canonical(tostring(now), "timestamp")
@@ -273,7 +273,7 @@ return function(kit)
       error("given needs the decision's event types; declare the decision in the scripts folder", 2)
     end
     options = type(options) == "table" and options or { id = options }
-    warn_of_words(options, { "id", "now" }, "given")
+    check_words(options, { "id", "now" }, "given")
     return setmetatable({ kit = kit, aggregate = aggregate, events = events or {}, id = options.id or ID,
       now = options.now }, Given)
   end

@@ -48,15 +48,6 @@ local function check_words(options, known, what)
   return options
 end
 
---- For options that earlier releases ignored, so that their specs keep passing.
----@param options? table
----@param known string[]
----@param what string
-local function warn_of_words(options, known, what)
-  local good, problem = pcall(check_words, options or {}, known, what)
-  if not good then io.stderr:write("warning: ", problem, "\n") end
-end
-
 local function encode(value, what)
   local good, text = pcall(moontide.json.encode, value)
   if not good then raise(("%s: %s"):format(what, tostring(text))) end
@@ -152,5 +143,5 @@ end
 return {
   answer = answer, at_spec = at_spec, check_words = check_words, copy_tagged = copy_tagged, encode = encode,
   event_of = event_of, flatten = flatten, folders = folders, firsts_of = firsts_of, keys_of = keys_of, raise = raise,
-  payload_of = payload_of, warn_of_words = warn_of_words, RUN_OPTIONS = RUN_OPTIONS,
+  payload_of = payload_of, RUN_OPTIONS = RUN_OPTIONS,
 }

@@ -75,12 +75,14 @@ describe("the testing kit", function()
     end
   end)
 
-  it("warns of an unknown option", function()
-    rig.app:write("spec/a_spec.lua", [[it("passes", function()
+  it("refuses an unknown option", function()
+    rig.app:write("spec/a_spec.lua", [[local testing = require "moontide.testing"
       local note = require("handlers.spec")[2]
-      require("moontide.testing").given(note, {}, { nwo = 1 }):when("add", { tags = {} }):accepts()
-    end)]])
-    assert.matches("warning: .*nwo", rig.app:expect(0, "test").err)
+      it("given", function() testing.given(note, {}, { nwo = 1 }) end)
+      it("when", function() testing.given(note, {}):when("add", { tags = {} }, { metdata = {} }) end)]])
+    local out = rig.app:expect(1, "test").out
+    assert.matches("a_spec.lua:3: given: unknown option nwo", out)
+    assert.matches("a_spec.lua:4: when: unknown option metdata", out)
   end)
 
   it("counts as dispatched only the commands of handlers, or of one saga", function()

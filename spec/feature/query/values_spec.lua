@@ -201,4 +201,41 @@ dialect.only("sqlite", function(database)
     assert.error_matches(function() rig.host:run_query "wrong" end, "no such column: nett")
     assert.same({}, rig.host:run_query "right")
   end)
+
+  describe("a word in double quotes", function()
+    local function query(name, sql, more)
+      return ("moontide.query %q { sql = %q, fields = { v = t.text() }, %s },"):format(name, sql, more or "")
+    end
+    local function plan(rig) return application.json.decode(rig.app:moontide("plan", "--json").out).changes end
+
+    it("is accepted as any kind of name, and inside strings and comments", function()
+      local queries = {}
+      for i, sql in ipairs {
+        'SELECT "o"."N" AS v FROM "main"."orders" AS "o" ORDER BY "v" COLLATE "nocase"',
+        'WITH "all of them"("a b") AS (SELECT n FROM orders) SELECT CAST("a b" AS "text") AS v FROM "all of them"',
+        'SELECT "upper"("value") AS v FROM json_each(\'["nett"]\') -- "nett"',
+        'SELECT sum("n") OVER "w" AS v FROM orders /* "nett" */ WINDOW "w" AS (ORDER BY "n")',
+        'SELECT "a""b" || "c`d" AS v FROM (SELECT 1 AS "a""b", 2 AS "c`d")',
+        'SELECT "count(*)" AS v FROM (SELECT count(*) FROM orders)',
+        'SELECT "max(""n"")" AS v FROM (SELECT max("n") FROM orders)',
+      } do
+        queries[i] = query("q" .. i, sql)
+      end
+      local rig = kit.start(database, MODELS:format(table.concat(queries)
+        .. query("paged", 'SELECT "n" AS v FROM orders WHERE "net" > :least LIMIT :size',
+          "args = { least = money, size = t.integer() }")))
+      finally(function() rig:close() end)
+      assert.same({}, plan(rig))
+    end)
+
+    it("may name a column that the same deployment adds", function()
+      local rig = kit.start(database, MODELS:format "")
+      finally(function() rig:close() end)
+      rig:script(MODELS:gsub("n = t.integer%(%),", "%0 note = t.text { optional = true },")
+        :format(query("new", 'SELECT "note" AS v FROM orders')))
+      local found = {}
+      for _, change in ipairs(plan(rig)) do found[change.change] = true end
+      assert.same({ true, nil }, { found["not-checked"], found.query })
+    end)
+  end)
 end)

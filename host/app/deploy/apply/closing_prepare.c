@@ -13,16 +13,15 @@ static enum status store_once(void *arg, struct diag *diag)
 {
     const struct storing *s = arg;
     struct application *app = s->app;
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     bool stored;
     enum status status = closed_streams_is_closable(app->db, text_of(s->type),
                                                     &stored, diag);
 
     if (status != STATUS_OK || stored)
         return status;
-    status = state_table_open(&state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = db_begin(app->db, diag);
+    status = db_begin(app->db, diag);
     if (status == STATUS_OK)
         status = closed_streams_allow(app->store, &state, s->type, diag);
     return db_end(app->db, status, diag);
