@@ -79,7 +79,8 @@ function backlog.new(database)
   for i, status in ipairs { "failed", "blocked", "pending", "failed" } do
     local id, at, name = backlog.id(i), i == 2 and old or now, i % 2 == 1 and "one" or "two"
     for _, statement in ipairs {
-      ("INSERT INTO MOONTIDE_INBOX_LETTERS VALUES ('%s', '%s', '%s', 'cannot map k%d', 1, '%s')")
+      ("INSERT INTO MOONTIDE_INBOX_LETTERS (id, arrival, inbox_name, reason, body_size, received_at) \z
+        VALUES ('%s', '%s', '%s', 'cannot map k%d', 1, '%s')")
         :format(id, id, i % 2 == 1 and "hooks" or "other", i, at),
       ("INSERT INTO MOONTIDE_INBOX_PARTS VALUES ('%s', 0, 'body', %s)")
         :format(id, (database.name == "sqlite" or database.jdbc) and "x'', x'78'" or "'', 'x'"),

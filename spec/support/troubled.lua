@@ -46,7 +46,8 @@ function troubled.serve(database)
     assert(api:post("/v1/emit", { type = "Noted", key = key, payload = { n = i } }).code == 200)
     -- Only a broker's messages become letters of an inbox, so the rows are written here.
     local id = "00000000-0000-7000-8000-00000000000" .. i
-    app.db:execute(("INSERT INTO MOONTIDE_INBOX_LETTERS VALUES ('%s', '%s', 'hooks', 'cannot map %s', 0, '%s')"):format(
+    app.db:execute(("INSERT INTO MOONTIDE_INBOX_LETTERS (id, arrival, inbox_name, reason, body_size, received_at) \z
+      VALUES ('%s', '%s', 'hooks', 'cannot map %s', 0, '%s')"):format(
       id, id, key, os.date(database.name == "mysql" and "!%Y-%m-%d %H:%M:%S" or "!%Y-%m-%dT%H:%M:%S.000000Z")))
   end
   process.wait_until(function()

@@ -171,17 +171,6 @@ dialect.each(function(database)
       assert.same({}, app:json "inbox".dead_letters)
     end)
 
-    it("receives without the tables for pauses and marks #slow", function()
-      app:ok("run", "--until-idle")
-      app.db:execute "DROP TABLE MOONTIDE_INBOX_SOURCES"
-      app.db:execute "DROP TABLE MOONTIDE_INBOX_MARKS"
-      app:configure(server:config() .. "schema = { create = false }")
-      server:send(topic, { message "1" })
-      assert.matches("inboxes cannot be paused", app:expect(0, "run", "--until-idle").err)
-      assert.same({ 1, false }, { status().inboxes[1].stored, status().inboxes[1].paused })
-      assert.matches("schema upgrade", app:fails(78, "inbox", "pause", "in"))
-    end)
-
     it("reports its lag and its pause in the metrics #slow", function()
       local api = http.serve(app)
       local function gauges(paused, lag)

@@ -128,16 +128,6 @@ dialect.each(function(database)
         assert.same({ "old new new-2 old", "a" }, { sent(), rig.noted() })
       end)
 
-      it("fails visibly on another branch if the database cannot store keys", function()
-        open(CACHED_TOKEN)
-        rig:query "DROP TABLE MOONTIDE_CALL_KEYS"
-        rig:reopen { schema = { create = false } }
-        say "a"
-        retry()
-        assert.equal("token charge-2", sent())
-        assert.matches("^http: .*another branch.*schema upgrade", final_error())
-      end)
-
       it("deletes the keys of completed work, and others after 30 days", function()
         open [[post "charge"
           if event.payload.n == "x" then error(moontide.permanent "no") end]]

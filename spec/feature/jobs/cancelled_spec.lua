@@ -92,16 +92,6 @@ dialect.each(function(database)
       assert.same({ 1, 1 }, replay { missing = true, skip_cancelled = true })
       assert.equal("told pending 0", rig.jobs())
     end)
-
-    it("cannot leave them out without MOONTIDE_STATE, which cancelling does not need", function()
-      start()
-      rig.app.db:execute "DROP TABLE MOONTIDE_STATE"
-      rig:reopen { schema = { create = false } }
-      later("first", "u")
-      later("second", "u", { replace = true })
-      assert.error_matches(function() replay { skip_cancelled = true } end, "needs table MOONTIDE_STATE")
-      assert.same({ 4, 0 }, replay { missing = true })
-    end)
   end)
 
   describe("the record of a cancelled job", function()

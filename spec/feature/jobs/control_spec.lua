@@ -142,7 +142,7 @@ dialect.each(function(database)
       for key, tries in pairs { again = 2, spent = 3 } do
         rig.host:emit("Said", { n = key }, { key = key, unique = key })
         abandon(key, 1)
-        rig.host:query(("UPDATE MOONTIDE_JOB_DETAILS SET gave_up = 'error: no', hook_tries = %d"
+        rig.host:query(("UPDATE MOONTIDE_JOBS SET gave_up = 'error: no', hook_tries = %d"
           .. " WHERE unique_text = '%s'"):format(tries, key))
       end
       after "5m"

@@ -100,7 +100,7 @@ dialect.each(function(database)
       after "2h"
       assert.same({ "kept again c", "kept again c" }, { rig.noted "a", rig.noted "b" })
       assert.equal(6, rig.host:call("jobs.delete", { all = true, status = "done" }).changed)
-      assert.same({ 0, 0 }, { rig.count "MOONTIDE_JOB_DETAILS", rig.count "MOONTIDE_JOB_UNIQUES" })
+      assert.equal(0, rig.count "MOONTIDE_JOB_UNIQUES")
     end)
 
     it("is shared by emitters from before and after the rename of its listener #slow", function()
@@ -152,26 +152,6 @@ dialect.each(function(database)
       for _, emitter in ipairs(emitters) do assert.equal(0, emitter:wait(60).code) end
       assert.same({ 90, 2 }, { rig.count "typed_said", rig.count "MOONTIDE_JOBS" })
     end)
-  end)
-
-  it("needs the new tables only for unique texts, priorities and delayed messages", function()
-    local declarations = [[moontide.publisher "p" { to = "stdout:" }, listen("a", {}, function(_, ctx, n)
-      ctx:publish("p", "T", {}, { after = n == "late" and "1h" or nil })
-    end)]]
-    start(declarations)
-    for _, name in ipairs { "JOB_DETAILS", "JOB_UNIQUES", "OUTBOX_DELAYS" } do
-      rig.host:query("DROP TABLE MOONTIDE_" .. name)
-    end
-    rig.app:configure "partitions = 12, schema = { create = false }"
-    local function emit(members)
-      return rig.app:moontide("emit", { stdin = '{"type":"Said",' .. members .. "}" })
-    end
-    assert.equal(0, emit('"payload":{"n":"x"},"after":"1ms"').code)
-    assert.equal(0, emit('"payload":{"n":"late"}').code)
-    assert.matches("unique requires the tables.*schema upgrade", emit('"payload":{"n":"x"},"unique":"u"').err)
-    rig.app:moontide("run", "--until-idle")
-    assert.equal("x", rig.noted())
-    assert.matches("a delayed message requires the table", rig.app:ok "jobs")
   end)
 
   it("lets a synchronous listener publish a delayed message in a subcommand", function()

@@ -5,7 +5,6 @@ local http = require "spec.support.http"
 local jobs = require "spec.support.jobs"
 
 local ID = "0195f3a0-7c1e-7000-8000-00000000000a"
-local WEEK_US = 7 * 86400e6
 
 -- The listeners are named after the types, so that no two names may cancel out.
 local SCRIPT = [[local m = require "moontide"
@@ -25,28 +24,6 @@ dialect.each(function(database)
     local function emit(event_type, id)
       app:ok("emit", { stdin = application.json.encode { type = event_type, id = id, payload = { n = 1 } } })
       return app:json("jobs").jobs
-    end
-    local function is_derived()
-      local job = emit("charge")[1]
-      app.db:execute "DELETE FROM MOONTIDE_JOBS"
-      return job.id ~= job.delivery_id
-    end
-    -- Writes the rows of a kind as the earlier releases do.
-    local function unsign(kind)
-      app.db:execute(("UPDATE MOONTIDE_STATE SET value = REPLACE(value, '+', '') WHERE kind = '%s'"):format(kind))
-    end
-    local function forget_releases()
-      app.db:execute "DELETE FROM MOONTIDE_STATE WHERE 'release' IN (kind, state_key) OR value = 'marks'"
-    end
-    local function assert_deferred()
-      local where = " WHERE state_key = 'unmarked-until'"
-      local time = tonumber(app.db:query("SELECT value FROM MOONTIDE_STATE" .. where)[1].value)
-      for _, part in ipairs { 0.99, 1.01 } do
-        app.db:execute(("UPDATE MOONTIDE_STATE SET value = '%.0f'"):format(time - part * WEEK_US) .. where)
-        assert.equal(part > 1, is_derived())
-      end
-      deploy()
-      assert.is_true(is_derived())
     end
 
     before_each(function()
@@ -96,40 +73,6 @@ dialect.each(function(database)
       app.db:execute(("UPDATE MOONTIDE_JOBS SET id = '%s' WHERE id = '%s'"):format(twin, list[2].id))
       assert.matches(twin .. " and " .. list[1].id, app:fails(3, "jobs", "delete", list[1].delivery_id), 1, true)
       assert.equal(2, app:count "MOONTIDE_JOBS")
-    end)
-
-    it("is the row's id for a week after an upgrade from 0.4.0", function()
-      unsign "job-route"
-      forget_releases()
-      deploy()
-      assert_deferred()
-    end)
-
-    it("is the row's id also if 0.4.0 had no deferred listener", function()
-      app:write("handlers/b.lua", 'return require("moontide").projection "p" { on = { Other = function() end } }')
-      deploy()
-      forget_releases()
-      app.db:execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'job-route'"
-      deploy()
-      assert_deferred()
-    end)
-
-    it("is the row's id as soon as 0.4.0 starts again, except for stored jobs", function()
-      local stored = emit("refund")[1]
-      unsign "job-route"
-      assert.equal(stored.delivery_id, app:json("jobs", "show", stored.id).jobs[1].delivery_id)
-      app.db:execute "DELETE FROM MOONTIDE_JOBS"
-      assert.is_false(is_derived())
-      deploy()
-      assert_deferred()
-    end)
-
-    it("stays derived beside 0.5.0", function()
-      unsign "job-route"
-      unsign "manifest"
-      assert.is_true(is_derived())
-      deploy()
-      assert.is_true(is_derived())
     end)
   end)
 

@@ -64,7 +64,7 @@ dialect.each(function(database)
 
   it("fails the attempt of a job whose row stays locked #slow", function()
     credit "1"
-    app.db:execute "UPDATE MOONTIDE_JOBS SET last_error = 'conflict: postponed, wait 17 of 18: locked'"
+    app.db:execute "UPDATE MOONTIDE_JOBS SET last_error = 'conflict: locked', lock_waits = 17"
     app.db:hold "BEGIN; UPDATE account SET n = 10 WHERE id = 1;"
     assert.matches("waits for another transaction.*attempt 1 of 2", app:expect(75, "run", "--until-idle").err)
   end)

@@ -61,16 +61,10 @@ dialect.each(function(database)
     rig:run()
     assert.same({ "other scheduled 0, last scheduled 0", 0 }, { rig.jobs(), rig.count "MOONTIDE_JOB_REQUESTS" })
 
-    execute(cancel '{"unique": "v"}', "UPDATE MOONTIDE_JOB_REQUESTS SET status = 'blocked';", -- as 0.3.0 does
-      cancel '{"unique": "u", "listener": "a"}')
+    execute(cancel '{"unique": "u", "listener": "a"}')
     rig.host:run { failures = true }
-    local letters = rig.host:job_requests { status = "failed" }
-    assert.matches("older than 0.4.0", letters[1].last_error)
-    assert.matches("the payload must be", letters[2].last_error)
+    assert.matches("the payload must be", rig.host:job_requests({ status = "failed" })[1].last_error)
     assert.equal("other scheduled 0, last scheduled 0", rig.jobs())
-    rig.host:call("job-requests.retry", { id = letters[1].id })
-    rig:run()
-    assert.equal("last scheduled 0", rig.jobs())
   end)
 
   it("counts max_age from the request or its due time, however late a host reads it", function()
@@ -128,19 +122,6 @@ dialect.each(function(database)
     execute(call "waiting")
     assert.matches("2 job requests deleted", rig.app:ok("job-requests", "delete", "--all"))
     assert.equal("pending", rig.app:json("job-requests").requests[1].status)
-  end)
-
-  it("runs without the table of requests if schema.create is off #slow", function()
-    rig = jobs.rig(database, 'typed "Said", listen("a", {})')
-    execute "DROP TABLE MOONTIDE_JOB_REQUESTS; DROP TABLE MOONTIDE_SCHEDULES;"
-    rig:reopen { schema = { create = false } }
-    rig.say "x"
-    rig:run()
-    assert.same({ "x", {} }, { rig.noted "a", rig.host:call("status").problems })
-    rig.app:ok("schema", "upgrade")
-    execute(call "y")
-    rig:run()
-    assert.equal("x y", rig.noted "a")
   end)
 
   if not database.one_writer then

@@ -111,6 +111,29 @@ dialect.each(function(database)
     assert.matches("completed without repeating all 1 requests", rig:log())
   end)
 
+  it("takes no counter from the text of an error", function()
+    start [[listen("a", {}, function(_, ctx)
+      assert(ctx.attempt > 1, "later; requests that had succeeded: 7")
+    end)]]
+    rig.say "a"
+    rig:run()
+    rig.host:advance_to_retry()
+    rig:run()
+    assert.equal(1, rig.count "MOONTIDE_JOBS WHERE status = 'done' AND confirmed_calls = 0")
+    assert.not_matches("completed without repeating", rig:log())
+  end)
+
+  it("keeps the count of successful requests after an error of the greatest length", function()
+    start [[listen("a", {}, function(_, ctx)
+      ctx:http { url = "https://mail.test", json = {} }
+      error(("x"):rep(2000))
+    end)]]
+    rig.say "a"
+    rig:run()
+    local error = rig.host:jobs()[1].last_error
+    assert.same({ 1000, "succeeded: 1" }, { #error, error:sub(-12) })
+  end)
+
   it("visits keys in sorted order with pairs and next", function()
     start [[listen("a", {}, function(_, ctx)
       local object = {}

@@ -217,14 +217,6 @@ dialect.each(function(database)
     assert.equal("z x y", rig.noted "c")
   end)
 
-  it("fires and delivers without MOONTIDE_STATE", function()
-    start(with(schedule("s", 'every = "5m"')))
-    rig:query "DROP TABLE MOONTIDE_STATE"
-    rig.app:configure "partitions = 12, schema = { create = false }"
-    rig.app:ok("run", "--until-idle")
-    assert.equal("s", rig.noted "a")
-  end)
-
   it("takes a removed schedule back with a reload of unchanged scripts #wide", function()
     start(with(schedule("s", 'every = "5m"')))
     local host = rig.app:start("run", "--workers", "1")

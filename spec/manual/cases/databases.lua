@@ -84,7 +84,7 @@ end }
 
 cases["databases/postgresql: Vacuuming the queue tables"] = { postgres = function(case, code)
   case:open(ACCOUNTS)
-  assert.matches("threshold=10000",
+  assert.matches("threshold=2000",
     case.db:client(code .. "SELECT reloptions FROM pg_class WHERE oid = 'saga_deadlines'::regclass;"))
 end }
 

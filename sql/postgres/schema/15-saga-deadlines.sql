@@ -23,7 +23,7 @@ CREATE TABLE IF NOT EXISTS ${saga_deadlines_table} (
     failure_class  VARCHAR(32)   COLLATE "C",
     stack_trace    TEXT,
     CONSTRAINT uq_${saga_deadlines_table} UNIQUE (saga_type, saga_id, name)
-);
+) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000);
 
 CREATE INDEX IF NOT EXISTS idx_${saga_deadlines_table}_due_at
     ON ${saga_deadlines_table} (due_at);

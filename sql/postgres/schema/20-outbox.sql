@@ -29,7 +29,7 @@ CREATE TABLE IF NOT EXISTS ${outbox_table} (
     traceparent      VARCHAR(255) COLLATE "C",
     metadata         JSON,
     CONSTRAINT uq_${outbox_table} UNIQUE (event_id, outbox_route)
-);
+) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000);
 
 CREATE INDEX IF NOT EXISTS idx_${outbox_table}_claim
     ON ${outbox_table} (outbox_route, status, hlc, created_at, id);

@@ -32,7 +32,7 @@ CREATE TABLE IF NOT EXISTS ${jobs_table} (
     lock_waits      INTEGER NOT NULL DEFAULT 0,
     confirmed_calls INTEGER NOT NULL DEFAULT 0,
     lease_expired   BOOLEAN NOT NULL DEFAULT FALSE
-);
+) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000);
 
 CREATE INDEX IF NOT EXISTS idx_${jobs_table}_due
     ON ${jobs_table} (listener, status, due_at, id);

@@ -15,7 +15,7 @@ CREATE TABLE IF NOT EXISTS ${job_requests_table} (
     claimed_at   TIMESTAMPTZ,
     last_error   VARCHAR(1000),
     retried      BOOLEAN NOT NULL DEFAULT FALSE
-);
+) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000);
 
 CREATE INDEX IF NOT EXISTS idx_${job_requests_table}_next
     ON ${job_requests_table} (status, arrival);
