@@ -78,14 +78,6 @@ dialect.each(function(database)
       assert.equal(1, select(2, rig:log():gsub("an operator cancelled", "")))
     end)
 
-    it("makes room for an action beside the longest reason", function()
-      rig.host:call("sagas.cancel", { type = "order", id = "D" })
-      show "D"
-      rig:query("UPDATE SAGA_STEPS SET failure_reason = ? WHERE saga_id = 'D'", ("é"):rep(1000))
-      rig.host:call("sagas.confirm", { type = "order", id = "D", step = "pay" })
-      assert.matches("é%.%.%.$", show("D").steps[1].failure_reason)
-    end)
-
     it("deletes active sagas only with --force, and nothing in a dry run", function()
       assert.equal(rig.app:ok("sagas", "--state=completed"),
         rig.app:expect(3, "sagas", "delete", "--all", "--dry-run").out)

@@ -291,17 +291,11 @@ dialect.each(function(database)
       assert.same({ A = "1 2" }, seen())
     end)
 
-    it("needs its table only when it is turned on, and takes values for running sagas by SQL #slow", function()
+    it("takes values for running sagas by SQL #slow", function()
       rig, sent = kit.start(database, (script {}:gsub("  associations = .-\n", ""))), 0
-      rig:query "DROP TABLE MOONTIDE_SAGA_ASSOCIATIONS"
-      rig:reopen { schema = { create = false } }
-      give { { order = "A" }, { order = "B" } }
-      rig.app:configure "partitions = 12, schema = { create = false }"
-      assert.same({}, rig.app:json("sagas", "show", "order", "A").associations)
-      rig.app:ok("sagas", "delete", "order", "B", "--force")
+      give { { order = "A" } }
       rig:script(script {})
-      assert.error_matches(function() rig:reopen() end, "MOONTIDE_SAGA_ASSOCIATIONS")
-      rig:reopen { schema = { create = true } }
+      rig:reopen()
       give { { shipment = "S" } }
       rig:query [[INSERT INTO MOONTIDE_SAGA_ASSOCIATIONS (saga_type, name, value, saga_id, instance_id)
         SELECT saga_type, 'shipment', 'S', saga_id, id FROM SAGA_INSTANCES]]

@@ -1,4 +1,3 @@
-local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -54,36 +53,6 @@ dialect.each(function(database)
       local shown = rig.host:call("sagas.show", { type = "order", id = "O" })
       assert.same({ "compensated", "[operator: no" }, { shown.outcome, shown.steps[3].failure_reason })
       assert.emitted(rig.host, "Freed", { payload = { id = shown.steps[1].command_id } })
-    end)
-  end)
-
-  describe("a database without the table of rounds", function()
-    local app
-    after_each(function() app:close() end)
-
-    it("runs published steps as before, and refuses a call by name", function()
-      app = application.new { database = database }
-      local function write(steps, more)
-        app:write("handlers/order.lua", 'local moontide = require "moontide"\n' .. saga(steps, more))
-      end
-      write([[{ name = "a", to = "out", command = "A", succeeds = "Done", fails = "No", timeout = "1h",
-        compensate = { command = "Void", succeeds = "Voided" } }]], [[moontide.publisher "out" { to = "stdout:" },]])
-      app:ok("run", "--until-idle")
-      app.db:execute "DROP TABLE MOONTIDE_SAGA_ROUNDS"
-      app:configure "schema = { create = false }"
-      local function give(event_type)
-        app:append { { aggregate_type = "x", aggregate_id = "O", type = event_type, payload = '{"order":"O"}' } }
-        app:ok("run", "--until-idle")
-      end
-      give "Placed"
-      app:ok("sagas", "retry", "order", "O", "--fresh", "--force")
-      app:ok("run", "--until-idle")
-      give "No"
-      assert.equal("1", app.db:value "SELECT count(completed_at) FROM SAGA_INSTANCES")
-      write [[{ name = "b", call = f, timeout = "1h", pivot = true }]]
-      local refusal = app:fails(78, "run", "--until-idle")
-      assert.matches("MOONTIDE_SAGA_ROUNDS", refusal:upper(), 1, true)
-      assert.matches("`call`", refusal, 1, true)
     end)
   end)
 end)

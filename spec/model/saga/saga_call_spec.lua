@@ -314,7 +314,7 @@ dialect.each(function(database)
       assert.equal("completed", order:call("show").outcome)
     end)
 
-    it("starts no attempt for a saga that was deleted, or whose step an older host has ended", function()
+    it("starts no attempt for a saga that was deleted, or whose step no longer awaits it", function()
       for _, statement in ipairs { "DELETE FROM SAGA_STEPS", "UPDATE SAGA_STEPS SET deadline_at = NULL" } do
         rig:close()
         start()

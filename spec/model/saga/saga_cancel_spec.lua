@@ -40,12 +40,11 @@ dialect.each(function(database)
     it("follows an operator's order, which survives later orders", function()
       assert.equal(1, order:call("cancel").changed)
       assert.equal(0, order:call("cancel").changed)
-      -- Hiding the mark lets the orders in, as a concurrent command or an older program would.
-      local mark = rig:value "SELECT failure_reason AS value FROM SAGA_STEPS"
-      rig:query "UPDATE SAGA_STEPS SET failure_reason = NULL"
+      -- Hiding the mark lets the orders in, as a concurrent command would.
+      rig:query "UPDATE SAGA_STEPS SET cancel_requested = 0"
       order:call("retry", { fresh = true })
       order:call("confirm", { step = "pay" })
-      rig:query("UPDATE SAGA_STEPS SET failure_reason = ?", mark)
+      rig:query "UPDATE SAGA_STEPS SET cancel_requested = 1"
       rig:run()
       assert.equal("pay COMPENSATING", order:states())
       assert.equal("Pay Void", order:sent())

@@ -121,15 +121,6 @@ dialect.each(function(database)
       assert.same({ "B", 1 }, { ids(), rounds() })
     end)
 
-    it("counts for nothing once an earlier release has deleted it, and its rounds go too", function()
-      start()
-      rig:query "DELETE FROM SAGA_STEPS WHERE saga_id = 'A'"
-      rig:query "DELETE FROM SAGA_INSTANCES WHERE saga_id = 'A'"
-      assert.same({ { "order", 1 }, "B", 2 }, { unresolved(), ids { state = "unresolved" }, rounds() })
-      pass "3m"
-      assert.same({ "B", 1 }, { ids { state = "unresolved" }, rounds() })
-    end)
-
     it("is found in a saga's own table", function()
       rig = kit.start(database, ORDER)
       rig.app:write("moontide.conf.lua", rig.app:read("moontide.conf.lua"):gsub("partitions =",
@@ -139,20 +130,6 @@ dialect.each(function(database)
       pass "31d"
       assert.same({ "A", 1 }, { ids { state = "unresolved" }, rig:value "SELECT count(*) AS value FROM order_sagas" })
       assert.equal(1, rig.host:call("sagas.resolve", { type = "order", id = "A", note = "refunded" }).changed)
-    end)
-
-    it("does not exist without the table, and `resolve` names it", function()
-      rig = kit.start(database, ORDER)
-      rig:query "DROP TABLE MOONTIDE_SAGA_ROUNDS"
-      rig:reopen { schema = { create = false } }
-      charge_twice { "A", "B" }
-      assert.same({ nil, "", "AB" }, { unresolved(), ids { state = "unresolved" }, (ids()) })
-      for _, which in ipairs { "A", "--all" } do
-        assert.matches("MOONTIDE_SAGA_ROUNDS", rig.app:fails(3, "sagas", "resolve", "order", which, "--note=x"))
-      end
-      rig.app:ok("sagas", "delete", "order", "A")
-      pass "31d"
-      assert.equal("", (ids()))
     end)
 
     if database.name ~= "sqlite" then return end
@@ -179,8 +156,9 @@ dialect.each(function(database)
         assert.matches(case[2], rig.app:fails(case[1], "sagas", "resolve", unpack(case, 3)))
       end
       assert.equal("AB", (ids { state = "unresolved" }))
-      assert.matches("warning: there is no saga type 'oder'",
-        rig.app:expect(0, "-q", "sagas", "cancel", "oder", "--all").err)
+      for _, action in ipairs { "cancel", "retry", "delete" } do
+        assert.matches("there is no saga type 'oder'", rig.app:fails(1, "sagas", action, "oder", "--all"))
+      end
       assert.equal("", rig.app:expect(0, "sagas", "cancel", "order", "--state=stuck").err)
     end)
   end)

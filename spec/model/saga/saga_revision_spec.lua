@@ -1,5 +1,4 @@
 -- `revision` and `upcast` for the state of a saga.
-local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
@@ -144,7 +143,7 @@ dialect.each(function(database)
       assert.same({ cents = 700 }, seen()[2])
     end)
 
-    it("keeps its revision in another table and under another name, and loses it with the saga", function()
+    it("keeps its revision in another table and under another name", function()
       deploy(SECOND)
       give("A", "Seen")
       rig:reopen { schema = { sagas = { order = "own", purchase = "own2" } } }
@@ -152,32 +151,13 @@ dialect.each(function(database)
       deploy((FIRST:gsub('"order" {', '"purchase" { renamed_from = "order",')))
       give("A", "Seen")
       assert.same({ { total = 700 } }, seen())
-      rig.host:call("sagas.delete", { type = "purchase", id = "A", force = true })
-      assert.equal(0, rig:value "SELECT count(*) AS value FROM MOONTIDE_SAGA_REVISIONS")
     end)
 
     it("is exported with a dead letter", function()
       deploy(SECOND)
       give("A", "Seen", "Fails")
       local id = rig:value "SELECT id AS value FROM CONSUMER_UNDELIVERED_MESSAGES"
-      assert.matches("SAGA_REVISIONS[^}]*revision = 1", rig.app:ok("dead-letters", "export", id))
-end)
-  end)
-
-  describe("a database without the table of revisions", function()
-    it("runs sagas that declare none", function()
-      local app = application.new { database = database }
-      finally(function() app:close() end)
-      local function write(text) app:write("handlers/a.lua", 'local moontide = require "moontide" ' .. text) end
-      write(FIRST)
-      app:append { { type = "Placed", payload = '{"id":"A"}' } }
-      app.db:execute "DROP TABLE MOONTIDE_SAGA_REVISIONS"
-      app:configure "schema = { create = false },"
-      app:ok("run", "--until-idle")
-      assert.is_nil(app:json("sagas", "show", "order", "A").revision)
-      write(SECOND)
-      assert.matches("MOONTIDE_SAGA_REVISIONS", app:fails(78, "run", "--until-idle"))
-      app:ok("sagas", "delete", "order", "A", "--force")
+      assert.matches("SAGA_INSTANCES.-revision = 1", rig.app:ok("dead-letters", "export", id))
     end)
   end)
 end)

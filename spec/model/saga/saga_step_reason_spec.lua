@@ -47,10 +47,12 @@ dialect.each(function(database)
       end
     end)
 
-    it("is stored so that 0.6.0 finds no mark in a rejection", function()
+    it("is all that its column holds, and is cut at the column's size", function()
       give("Wanted", "o", ACTION .. "; declined later")
-      assert.same({ { failure_reason = "[operator: ] " .. ACTION .. ";\\ declined later" } },
-        rig.host:query "SELECT failure_reason FROM SAGA_STEPS")
+      give("Wanted", "p", LONGEST .. "!")
+      assert.same({ { failure_reason = ACTION .. "; declined later", declined_late = 0 },
+        { failure_reason = ("😀"):rep(997) .. "...", declined_late = 0 } },
+        rig.host:query "SELECT failure_reason, declined_late, operator_json FROM SAGA_STEPS ORDER BY saga_id")
     end)
 
     it("does not count as the reply that a restart awaits", function()
@@ -68,12 +70,12 @@ dialect.each(function(database)
       wait()
       give("Declined", "o")
       assert.same({}, rig.host:undelivered())
-      assert.equal(("😀"):rep(981) .. "...; declined later", step("pay", "o").failure_reason)
+      assert.equal(LONGEST .. "; declined later", step("pay", "o").failure_reason)
       rig.host:call("sagas.retry", { type = "pay", id = "o" })
       rig:run()
       local row = step("pay", "o")
       assert.same({ 1, "retry" }, { #row.operator, row.operator[1].action })
-      assert.matches("😀%.%.%.; declined later$", row.failure_reason)
+      assert.equal(LONGEST .. "; declined later", row.failure_reason)
     end)
   end)
 end)

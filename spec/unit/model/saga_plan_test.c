@@ -21,7 +21,17 @@
 #define SAGAS 5000
 
 /* The statements under test, with the parameters built below. */
-enum params { IDS, INSTANCES, NAMES, DEADLINES, CANCELLED, EXPIRED, SENT, ONE };
+enum params {
+    IDS,
+    INSTANCES,
+    NAMES,
+    DEADLINES,
+    CANCELLED,
+    EXPIRED,
+    SENT,
+    ONE,
+    NEWER
+};
 
 struct look {
     enum sql_statement statement;
@@ -38,6 +48,8 @@ static const struct look looks[] = {
     {SQL_SAGA_INSTANCES_EXPIRED, EXPIRED,
      "idx_SAGA_INSTANCES_completed_at (completed_at<?)",
      "idx_saga_instances_completed_at", "|idx_SAGA_INSTANCES_completed_at|"},
+    {SQL_SAGA_REVISIONS_NEWER, NEWER, "idx_SAGA_INSTANCES_revision",
+     "idx_saga_instances_revision", "|idx_SAGA_INSTANCES_revision|"},
     {SQL_SAGA_STEPS_LOAD, INSTANCES, "(instance_id=?)", "uq_saga_steps",
      "|uq_SAGA_STEPS|"},
     {SQL_SAGA_STEPS_READ, ONE, "(instance_id=?)", "saga_steps",
@@ -249,6 +261,9 @@ static size_t make_params(struct world *w, enum params which,
         params[0] = db_texts(names, FEW);
         params[1] = db_texts(instances, FEW);
         params[2] = db_timestamp(BASE);
+        return 3;
+    case NEWER:
+        params[1] = params[2] = db_integer(0);
         return 3;
     case ONE:
         params[1] = db_text_value(w->saga_ids[7]);
