@@ -76,6 +76,7 @@ file(GLOB SQL_FILES CONFIGURE_DEPENDS
   ${CMAKE_SOURCE_DIR}/sql/*/dialect.txt
   ${CMAKE_SOURCE_DIR}/sql/*/statement/*.sql
   ${CMAKE_SOURCE_DIR}/sql/*/touch/*.sql
+  ${CMAKE_SOURCE_DIR}/sql/*/migration/*.sql
   ${CMAKE_SOURCE_DIR}/sql/*/schema/*.sql)
 file(GLOB LUA_FILES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/lua/moontide/*.lua)
 # The list is a dependency so that deleting an override regenerates the tables.

@@ -5,6 +5,7 @@ import argparse
 import re
 import sys
 from pathlib import Path
+from typing import NamedTuple
 
 sys.dont_write_bytecode = True
 import standard  # noqa: E402
@@ -18,12 +19,37 @@ CAST = re.compile(LITERAL + r"|(::\w+(?:\[\])?)")
 DEFINITION = re.compile(r"(parent|casts|inherit_schema|from_mysql|@\w+)(?:\((.*?)\))? *= *(.*)")
 FILE_NAMES = {"statement": r"(?!(count|none)$)[a-z][a-z0-9_]*", "schema": r"\d\d-[a-z][a-z0-9-]*"}
 FILE_NAMES["touch"] = FILE_NAMES["statement"]
+FILE_NAMES["migration"] = r"\d{3}-[a-z][a-z0-9-]*"
+SECTION = re.compile(r"^-- statement: *(\S+) *\n", re.MULTILINE)
+TABLE = re.compile(r"CREATE TABLE IF NOT EXISTS \$\{(\w+)\} \((.*?)\n\)", re.DOTALL)
+INDEX = re.compile(r"CREATE INDEX IF NOT EXISTS (\S+)\s+ON \$\{(\w+)\}[^;]*")
 LOCK = re.compile(r"\b(FOR UPDATE|LOCK IN SHARE MODE)\b", re.IGNORECASE)
 UNNEEDED = "mysql/touch/unneeded.txt"
 
 
 class SqlError(Exception):
     """An error in a file of sql/."""
+
+
+class Part(NamedTuple):
+    """A column or index of a table. See struct catalog_part."""
+
+    table: str
+    name: str
+    kind: str
+    ddl: str
+
+
+def parts_of(table: str, entry: str) -> list[Part]:
+    """Takes one entry of a CREATE TABLE. A constraint is no part."""
+    if index := re.fullmatch(r"INDEX (\S+) (.*)", entry):
+        return [Part(table, index[1], "INDEX",
+                     f"CREATE INDEX {index[1]} ON ${{{table}}} {index[2]}")]
+    if not entry[0].islower():
+        return []
+    needs_value = "PRIMARY KEY" in entry or ("NOT NULL" in entry and "DEFAULT" not in entry)
+    return [Part(table, entry.split()[0], "COLUMN_WITHOUT_DEFAULT" if needs_value else "COLUMN",
+                 f"ALTER TABLE ${{{table}}} ADD COLUMN {entry}")]
 
 
 def split_arguments(text: str | None) -> list[str]:
@@ -88,6 +114,7 @@ class Sources:
         self.statements = self.read(root, "statement")
         self.scripts = self.read(root, "schema")
         self.touches = self.read(root, "touch")
+        self.migrations = self.read(root, "migration")
         if orphans := self.touches.keys() - self.statements.keys():
             raise SqlError(f"touch/{min(orphans)}.sql: there is no statement of this name")
         folders = {path.parent.name for path in root.glob("*/dialect.txt")}
@@ -147,6 +174,48 @@ class Sources:
             raise SqlError(f"sql/{dialect.name}/schema/{name}.sql: missing")
         return texts[dialect.folders[1]].replace(old[0], new)
 
+    def parts(self, dialect: Dialect) -> list[Part]:
+        """Lists the columns and indexes of the scripts, each with the DDL that adds it."""
+        found = []
+        for name in self.scripts:
+            script = re.sub(r"--.*", "", self.script(dialect, name))
+            for table, body in TABLE.findall(script):
+                for entry in re.split(r"\n    (?=\S)", body)[1:]:
+                    found += parts_of(table, " ".join(entry.split()).rstrip(","))
+            found += [Part(match[2], match[1], "INDEX", " ".join(match[0].split()))
+                      for match in INDEX.finditer(script)]
+        return found
+
+    def step(self, dialect: Dialect, name: str) -> dict[str, str]:
+        """Returns the expanded statements of a migration step. An empty override removes one."""
+        found: dict[str, str] = {}
+        for folder in reversed(dialect.folders):
+            pieces = SECTION.split(self.migrations[name].get(folder, ""))
+            for section, text in zip(pieces[1::2], pieces[2::2]):
+                text = re.sub(r"(?m)^ *--.*\n", "", text).strip().rstrip(";")
+                if text and STANDARD in dialect.folders:
+                    own = folder in (dialect.name, STANDARD)
+                    text = standard.finish(section, dialect.expand(
+                        text if own else standard.statement(text)))
+                else:
+                    text = dialect.expand(text)
+                found[section] = text.strip()
+        for section, text in found.items():
+            if text.startswith("UNPORTED"):
+                raise SqlError(f"sql/{STANDARD}/migration/{name}.sql: needs statement {section}")
+        return {section: text for section, text in found.items() if text}
+
+    def step_head(self, name: str) -> tuple[str, str]:
+        """Returns the title of a migration step, and the initial of each type of its key."""
+        texts = self.migrations[name]
+        head = SECTION.split(texts.get(COMMON) or next(iter(texts.values())))[0]
+        title, key = re.match(r"-- (.+?)\.?\n", head), re.search(r"(?m)^-- key: (.*)", head)
+        types = split_arguments(key[1] if key else None)
+        if not title or len(types) > 4 or set(types) - {"uuid", "text", "int"}:
+            raise SqlError(f"migration/{name}.sql: needs a title in its first line, and a key"
+                           " of at most four of uuid, text and int")
+        return title[1][0].lower() + title[1][1:], "".join(kind[0] for kind in types)
+
     def redundant(self) -> list[str]:
         """Lists the statement files that can be deleted or merged."""
         found = []
@@ -176,17 +245,45 @@ class Sources:
             + [f"sql/{UNNEEDED}: remove {name}" for name in sorted(listed - needed)]
 
 
+def c_string(text: str) -> str:
+    escaped = re.sub(rb'[^ -~]|["?\\]', lambda match: b"\\%03o" % match[0][0], text.encode())
+    return f'"{escaped.decode()}"'
+
+
 def c_row(name: str, text: str | None) -> str:
     if text is None:
         return f'    {{"{name}", {{NULL, 0}}}},'
-    data = text.encode()
-    escaped = re.sub(rb'[^ -~]|["?\\]', lambda match: b"\\%03o" % match[0][0], data).decode()
-    return f'    {{"{name}", {{"{escaped}", {len(data)}}}}},'
+    return f'    {{"{name}", {{{c_string(text)}, {len(text.encode())}}}}},'
+
+
+def c_steps(sources: Sources, dialect: Dialect) -> list[str]:
+    lines, steps = [], []
+    for name in sources.migrations:
+        array = f"{dialect.name}_step_{name[:3]}"
+        lines.append(f"static const struct catalog_script {array}[] = {{")
+        lines += [c_row(*statement) for statement in sources.step(dialect, name).items()]
+        lines.append("    {NULL, {NULL, 0}}};")
+        title, key = sources.step_head(name)
+        steps.append(f'    {{{int(name[:3])}, "{name}", {c_string(title)}, "{key}", {array}}},')
+    return [*lines, f"static const struct catalog_step {dialect.name}_steps[] = {{", *steps,
+            "    {0, NULL, NULL, NULL, NULL}};"]
+
+
+def c_columns(sources: Sources) -> list[str]:
+    """SQLite's scripts name the columns, because they have a table in place of each sequence."""
+    tables: dict[str, list[str]] = {}
+    for dialect in sources.dialects:
+        for part in sources.parts(dialect) if dialect.name == "sqlite" else []:
+            if part.kind != "INDEX":
+                tables.setdefault(part.table, []).append(f'"{part.name}"')
+    return ["const struct sql_table sql_tables[] = {",
+            *(f'    {{"{table}", (const char *const[]){{{", ".join(columns)}, NULL}}}},'
+              for table, columns in tables.items()), "    {NULL, NULL}};"]
 
 
 def c_tables(sources: Sources) -> list[str]:
     lines = ['#include "driver/db/sql_files.h"',
-             '#pragma GCC diagnostic ignored "-Woverlength-strings"']
+             '#pragma GCC diagnostic ignored "-Woverlength-strings"', *c_columns(sources)]
     for dialect in sources.dialects:
         lines.append(f"static const struct sql_file {dialect.name}_statements[] = {{")
         lines += [c_row(name, sources.statement(dialect, name)) for name in sources.statements]
@@ -194,11 +291,16 @@ def c_tables(sources: Sources) -> list[str]:
         lines.append(f"static const struct catalog_script {dialect.name}_scripts[] = {{")
         lines += [c_row(name[3:], sources.script(dialect, name)) for name in sources.scripts]
         lines.append("    {NULL, {NULL, 0}}};")
+        lines.append(f"static const struct catalog_part {dialect.name}_parts[] = {{")
+        lines += [f'    {{"{part.table}", "{part.name}", CATALOG_{part.kind},'
+                  f" {c_string(part.ddl)}}}," for part in sources.parts(dialect)]
+        lines.append("    {NULL, NULL, CATALOG_COLUMN, NULL}};")
+        lines += c_steps(sources, dialect)
     lines.append("const struct sql_dialect sql_dialects[] = {")
     for name in (dialect.name for dialect in sources.dialects):
         lines.append(f'    {{"{name}", {name}_statements, {name}_scripts,')
-        lines.append(f"     {len(sources.scripts)}}},")
-    return [*lines, "    {NULL, NULL, NULL, 0}};"]
+        lines.append(f"     {len(sources.scripts)}, {name}_parts, {name}_steps}},")
+    return [*lines, "    {NULL, NULL, NULL, 0, NULL, NULL}};"]
 
 
 def c_header(sources: Sources) -> list[str]:

@@ -162,7 +162,7 @@ enum status application_connect_second(const struct settings *settings,
     return connect_to(settings, true, SECOND_CONNECTION, db, diag);
 }
 
-static struct schema_options schema_of(const struct settings *settings)
+struct schema_options application_schema(const struct settings *settings)
 {
     return (struct schema_options){
         .names = &settings->names,
@@ -175,7 +175,7 @@ static struct schema_options schema_of(const struct settings *settings)
 enum status application_verify(const struct settings *settings, struct db *db,
                                struct diag *diag)
 {
-    const struct schema_options schema = schema_of(settings);
+    const struct schema_options schema = application_schema(settings);
 
     return schema_verify(db, &schema, diag);
 }
@@ -276,7 +276,7 @@ static enum status open_database(struct application *app, unsigned needs,
     const struct settings *settings = app->settings;
     bool creates = (needs & APPLICATION_DATABASE) != 0;
     bool writes = creates || (needs & APPLICATION_ROWS) != 0;
-    struct schema_options schema = schema_of(settings);
+    struct schema_options schema = application_schema(settings);
     enum status status;
 
     schema.log = &app->log;
@@ -292,7 +292,7 @@ static enum status open_database(struct application *app, unsigned needs,
     status = creates ? schema_prepare(app->db, &schema, diag)
                      : schema_verify(app->db, &schema, diag);
     if (status == STATUS_OK && creates)
-        status = routines_prepare(app->db, &schema, &app->log, diag);
+        status = routines_prepare(app->db, &schema, diag);
     if (status == STATUS_OK && writes)
         status = optional_tables_safeguard(app, settings->schema_create, diag);
     if (status == STATUS_OK)

@@ -6,10 +6,12 @@
 #define HOST_APP_APPLICATION_STEPS_H
 
 #include "app/application.h"
+#include "store/schema/schema.h"
 
 /** The options of a connection for these APPLICATION_ flags. */
 struct db_options application_db_options(const struct settings *settings,
                                          unsigned needs);
+struct schema_options application_schema(const struct settings *settings);
 /** Checks the schema, and returns the statuses of schema_verify. */
 enum status application_verify(const struct settings *settings, struct db *db,
                                struct diag *diag) MUST_CHECK;

@@ -149,6 +149,11 @@ static bool name_is_used(const struct sql_dialect *dialect,
         if (mentions(dialect->statements[i].text, placeholder))
             return true;
     }
+    for (const struct catalog_step *step = dialect->steps; step->name != NULL;
+         step++)
+        for (size_t i = 0; step->statements[i].name != NULL; i++)
+            if (mentions(step->statements[i].text, placeholder))
+                return true;
     return false;
 }
 
@@ -296,6 +301,24 @@ const struct catalog_script *catalog_scripts(const char *dialect, size_t *count)
 
     *count = found != NULL ? found->nscripts : 0;
     return found != NULL ? found->scripts : NULL;
+}
+
+const char *const *catalog_columns(const char *placeholder)
+{
+    for (const struct sql_table *at = sql_tables; at->placeholder != NULL; at++)
+        if (strcmp(at->placeholder, placeholder) == 0)
+            return at->columns;
+    return NULL;
+}
+
+const struct catalog_part *catalog_parts(const char *dialect)
+{
+    return dialect_of(dialect)->parts;
+}
+
+const struct catalog_step *catalog_steps(const char *dialect)
+{
+    return dialect_of(dialect)->steps;
 }
 
 struct text catalog_raw(const char *dialect, enum sql_statement statement)

@@ -59,6 +59,41 @@ struct catalog_script {
  * or NULL if it has none. */
 const struct catalog_script *catalog_scripts(const char *dialect,
                                              size_t *count);
+
+/** The columns that the scripts give a table, followed by NULL. Returns NULL if
+ * no script creates the table. */
+const char *const *catalog_columns(const char *placeholder);
+
+enum catalog_part_kind {
+    CATALOG_COLUMN,
+    CATALOG_COLUMN_WITHOUT_DEFAULT, /* only an empty table can get it */
+    CATALOG_INDEX,
+};
+
+/** A column or index of the scripts. The texts have placeholders. */
+struct catalog_part {
+    const char *table; /* a placeholder without ${} */
+    const char *name;
+    enum catalog_part_kind kind;
+    const char *ddl; /* adds the part to an existing table */
+};
+
+/** Ends with an entry whose table is NULL. The dialect must exist. */
+const struct catalog_part *catalog_parts(const char *dialect);
+
+/** A file of sql/DIALECT/migration. */
+struct catalog_step {
+    int number;
+    const char *name;  /* "200-job-details" */
+    const char *title; /* "move the details of jobs into their rows" */
+    const char *key;   /* per column of the paging key: u(uid), t(ext), i(nt) */
+    const struct catalog_script *statements; /* ends with a NULL name */
+};
+
+/** Ordered by number, and ends with an entry whose name is NULL. The dialect
+ * must exist. */
+const struct catalog_step *catalog_steps(const char *dialect);
+
 /** Returns a statement's text with its placeholders and without its leading
  * comment, for per-table statements. */
 struct text catalog_raw(const char *dialect, enum sql_statement statement);

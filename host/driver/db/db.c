@@ -172,6 +172,14 @@ unsigned db_abilities(const struct db *db)
     return db->dialect->can;
 }
 
+enum status db_backup(struct db *db, const char *suffix, struct buffer *path,
+                      struct diag *diag)
+{
+    return db->driver->backup != NULL
+               ? db->driver->backup(db->session, suffix, path, diag)
+               : STATUS_OK;
+}
+
 void db_wal_growth(struct db *db, struct buffer *out)
 {
     if (db->session != NULL && db->driver->wal_growth != NULL)

@@ -142,6 +142,11 @@ const char *db_url_shown(const struct db *db); /* without the password */
  * grow needlessly. Outside a transaction, it first truncates them as far as
  * possible. It never waits and makes no round trip. */
 void db_wal_growth(struct db *db, struct buffer *out);
+/** Copies the committed content of a database file to its path plus `suffix`,
+ * and appends that path. Other databases append nothing. Call it in a write
+ * transaction, so that no other program changes the file meanwhile. */
+enum status db_backup(struct db *db, const char *suffix, struct buffer *path,
+                      struct diag *diag) MUST_CHECK;
 /** Checks, without writing, that the database accepts writes now. Returns LOST
  * if the server is read-only, and UNAVAILABLE for other reasons. Call it
  * outside a transaction. */

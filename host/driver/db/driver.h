@@ -186,6 +186,9 @@ struct db_driver {
      * files. Appends a warning if another program prevents them from shrinking.
      * It contacts no server. Optional: NULL if there are no such files. */
     void (*wal_growth)(struct db_session *session, struct buffer *out);
+    /** See db_backup. Optional: NULL if the database is not a file. */
+    enum status (*backup)(struct db_session *session, const char *suffix,
+                          struct buffer *path, struct diag *diag);
     int64_t (*round_trips)(const struct db_session *session);
     /** The server's number for the session, or 0 if a pooler hides it.
      * Optional: NULL without the statement lock_holder. */

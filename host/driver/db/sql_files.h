@@ -19,7 +19,17 @@ struct sql_dialect {
     const struct sql_file *statements; /* by enum sql_statement */
     const struct catalog_script *scripts;
     size_t nscripts;
+    const struct catalog_part *parts;
+    const struct catalog_step *steps;
 };
+
+struct sql_table {
+    const char *placeholder;
+    const char *const *columns;
+};
+
+/** Ends with an entry whose placeholder is NULL. */
+extern const struct sql_table sql_tables[];
 
 /** Ends with an entry whose name is NULL. */
 extern const struct sql_dialect sql_dialects[];

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "sql_statements.h"
+#include "store/schema/schema.h"
 
 #include <unistd.h>
 
@@ -24,9 +25,9 @@ enum status instance_write(struct db *db, const char *id, int64_t lives_us,
     bool named = gethostname(name, sizeof(name) - 1) == 0 && name[0] != '\0';
 
     text_clean(text_of(name), clean, sizeof(clean));
-    const struct db_value params[] = {db_string(id),
-                                      named ? db_string(clean) : db_null(),
-                                      db_integer(lives_us)};
+    const struct db_value params[] = {
+        db_string(id), named ? db_string(clean) : db_null(),
+        db_integer(lives_us), db_integer(SCHEMA_VERSION)};
 
     return db_write(db, DB_BIND_ALL(SQL_INSTANCE_WRITE, params), diag);
 }

@@ -4,6 +4,7 @@
 #include "app/deploy/apply/plan_apply.h"
 #include "app/deploy/plan/plan_database.h"
 #include "app/installation_name.h"
+#include "app/upgrade.h"
 #include "base/system.h"
 
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
@@ -83,7 +84,12 @@ enum status start_application(struct start *start,
         return status;
     begin(start);
     do {
-        tried = application_reach(app, needs, diag);
+        bool migrated;
+
+        tried = upgrade_reach(app, needs, start->stop, &migrated, diag);
+        /* A migration may take longer than the rest of the start may wait. */
+        if (migrated && tried == STATUS_OK)
+            start->began = clock_monotonic();
         status = wait_for_others(start, app, tried, diag);
     } while (tried != STATUS_OK && status == STATUS_OK);
     if (status == STATUS_PERMANENT && diag->denied && app->script != NULL)

@@ -11,7 +11,7 @@ static bool contains(struct text text, const char *part)
     return memmem(text.data, text.len, part, strlen(part)) != NULL;
 }
 
-static bool mentions(struct text raw, enum table_id id)
+bool fill_mentions(struct text raw, enum table_id id)
 {
     char part[TABLE_NAME_MAX + 4];
 
@@ -153,7 +153,7 @@ enum status fill_each(struct text raw, const struct names *names, fill_fn fn,
 
     status = fill_once(raw, names, names->fill, NULL, fn, arg, diag);
     for (size_t i = 0; i < sizeof(OWN) / sizeof(OWN[0]); i++) {
-        if (!mentions(raw, OWN[i]))
+        if (!fill_mentions(raw, OWN[i]))
             continue;
         memcpy(fill, names->fill, sizeof(fill));
         for (size_t j = TABLE_COUNT;
@@ -166,6 +166,54 @@ enum status fill_each(struct text raw, const struct names *names, fill_fn fn,
                 status = fill_once(raw, names, fill, own, fn, arg, diag);
         }
     }
+    return status;
+}
+
+static enum status apply_one(void *arg, struct text filled, const char *table,
+                             struct diag *diag)
+{
+    (void)table;
+    return db_script(arg, filled, DB_HOST, diag);
+}
+
+enum status fill_apply(struct db *db, struct text raw,
+                       const struct names *names, struct diag *diag)
+{
+    return fill_each(raw, names, apply_one, db, diag);
+}
+
+enum status fill_for(struct text raw, const struct names *names,
+                     enum table_id like, const char *table, struct buffer *out,
+                     struct diag *diag)
+{
+    struct catalog_name fill[TABLE_COUNT + 1];
+    const size_t start = out->len;
+    enum status status;
+
+    memcpy(fill, names->fill, sizeof(fill));
+    fill[like].value = table;
+    status = catalog_fill(raw, fill, out, diag);
+    return status == STATUS_OK
+               ? check_lengths((struct text){buffer_text(out).data + start,
+                                             out->len - start},
+                               diag)
+               : status;
+}
+
+enum status fill_rows(struct db *db, const struct names *names,
+                      enum sql_statement statement, db_row_fn fn, void *arg,
+                      struct diag *diag)
+{
+    struct buffer text = BUFFER_EMPTY;
+    enum status status = catalog_fill(catalog_raw(db_dialect(db), statement),
+                                      names->fill, &text, diag);
+
+    if (status == STATUS_OK) {
+        const struct db_sql sql = db_sql_make(buffer_text(&text), DB_HOST);
+
+        status = db_rows_each(db, DB_BIND(&sql), fn, arg, diag);
+    }
+    buffer_free(&text);
     return status;
 }
 

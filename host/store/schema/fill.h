@@ -37,6 +37,24 @@ typedef enum status (*fill_fn)(void *arg, struct text filled, const char *table,
 enum status fill_each(struct text raw, const struct names *names, fill_fn fn,
                       void *arg, struct diag *diag) MUST_CHECK;
 
+/** Runs each filled version of a DDL script. */
+enum status fill_apply(struct db *db, struct text raw,
+                       const struct names *names, struct diag *diag) MUST_CHECK;
+
+/** Appends `raw`, filled for one table. That table, which may be the own table
+ * of an aggregate or saga, takes the place of `like`. */
+enum status fill_for(struct text raw, const struct names *names,
+                     enum table_id like, const char *table, struct buffer *out,
+                     struct diag *diag) MUST_CHECK;
+
+/** Whether the text has the table's placeholder. */
+bool fill_mentions(struct text raw, enum table_id id);
+
+/** Runs a query on the shared tables, as db_rows_each. */
+enum status fill_rows(struct db *db, const struct names *names,
+                      enum sql_statement statement, db_row_fn fn, void *arg,
+                      struct diag *diag) MUST_CHECK;
+
 /** Runs a statement on the shared tables. */
 enum status fill_execute(struct db *db, const struct names *names,
                          enum sql_statement statement,

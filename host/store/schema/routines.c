@@ -26,7 +26,6 @@ struct survey {
     struct db *db;
     size_t missing;
     size_t outdated;
-    size_t obsolete; /* outdated ones that do not enforce all rules */
 };
 
 static enum status survey_one(void *arg, struct text filled, const char *table,
@@ -42,7 +41,6 @@ static enum status survey_one(void *arg, struct text filled, const char *table,
     (void)table;
     survey->missing += !found;
     survey->outdated += found && current != 1;
-    survey->obsolete += found && current == 0;
     return status;
 }
 
@@ -64,13 +62,6 @@ static enum status survey_all(struct db *db, const struct names *names,
     return status;
 }
 
-static enum status install_one(void *arg, struct text filled, const char *table,
-                               struct diag *diag)
-{
-    (void)table;
-    return db_script(arg, filled, DB_HOST, diag);
-}
-
 static enum status install(struct db *db, const struct names *names,
                            const struct routine *routine, struct diag *diag)
 {
@@ -81,7 +72,7 @@ static enum status install(struct db *db, const struct names *names,
 
     for (size_t i = 0; i < count && status == STATUS_OK; i++) {
         if (strcmp(scripts[i].name, routine->script) == 0)
-            status = fill_each(scripts[i].text, names, install_one, db, diag);
+            status = fill_apply(db, scripts[i].text, names, diag);
     }
     status = db_end(db, status, diag);
     if (status != STATUS_OK)
@@ -110,7 +101,7 @@ static enum status upgrade(struct db *db, const struct names *names,
 
 static enum status prepare(struct db *db, const struct routine *routine,
                            const struct schema_options *options,
-                           struct log *log, struct diag *diag)
+                           struct diag *diag)
 {
     struct survey survey;
     enum status status = survey_all(db, options->names, routine, &survey, diag);
@@ -121,13 +112,15 @@ static enum status prepare(struct db *db, const struct routine *routine,
         if (status == STATUS_OK)
             return status;
     }
+    if (survey.outdated > 0 &&
+        (status == STATUS_OK || status == STATUS_PERMANENT))
+        return diag_set(diag, STATUS_REFUSED, OUTDATED, routine->script,
+                        routine->script);
     /* A routine that looks missing may only be hidden from this user. */
-    if (survey.outdated > 0)
-        log_write(log, LOG_WARN, NULL, OUTDATED, routine->script,
-                  routine->script);
-    /* A long call of the old routine may block its replacement. */
-    return status == STATUS_PERMANENT || status == STATUS_CONFLICT ? STATUS_OK
-                                                                   : status;
+    return survey.outdated == 0 &&
+                   (status == STATUS_PERMANENT || status == STATUS_CONFLICT)
+               ? STATUS_OK
+               : status;
 }
 
 enum status routines_upgrade(struct db *db, const struct names *names,
@@ -157,22 +150,11 @@ enum status routines_check(struct db *db, const struct names *names,
 
 enum status routines_prepare(struct db *db,
                              const struct schema_options *options,
-                             struct log *log, struct diag *diag)
+                             struct diag *diag)
 {
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < ROUTINE_COUNT; i++)
-        status = prepare(db, &ROUTINES[i], options, log, diag);
-    return status;
-}
-
-enum status routines_append_is_outdated(struct db *db,
-                                        const struct names *names,
-                                        bool *outdated, struct diag *diag)
-{
-    struct survey survey;
-    enum status status = survey_all(db, names, &ROUTINES[0], &survey, diag);
-
-    *outdated = survey.obsolete > 0;
+        status = prepare(db, &ROUTINES[i], options, diag);
     return status;
 }

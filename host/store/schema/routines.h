@@ -6,7 +6,6 @@
 #ifndef HOST_STORE_SCHEMA_ROUTINES_H
 #define HOST_STORE_SCHEMA_ROUTINES_H
 
-#include "base/log.h"
 #include "store/schema/schema.h"
 
 /** Installs missing and outdated routines, and says so in `report`.
@@ -20,15 +19,9 @@ enum status routines_check(struct db *db, const struct names *names,
                            struct diag *diag) MUST_CHECK;
 
 /** Like routines_upgrade, for startup, as far as schema.create and the user's
- * privileges allow. Logs a warning about a routine that stays outdated. */
+ * privileges allow. REFUSED if a routine stays outdated. */
 enum status routines_prepare(struct db *db,
                              const struct schema_options *options,
-                             struct log *log, struct diag *diag) MUST_CHECK;
-
-/** Whether an installed append routine is too old for closed streams. */
-enum status routines_append_is_outdated(struct db *db,
-                                        const struct names *names,
-                                        bool *outdated,
-                                        struct diag *diag) MUST_CHECK;
+                             struct diag *diag) MUST_CHECK;
 
 #endif

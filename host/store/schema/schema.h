@@ -1,6 +1,6 @@
 /*
- * Schema -- the host's tables in a database: created, checked, upgraded,
- * seeded and guarded. Nothing is ever dropped.
+ * Schema -- the host's tables in a database: created, checked and seeded.
+ * store/migration brings an older schema to the current version.
  */
 #ifndef HOST_STORE_SCHEMA_SCHEMA_H
 #define HOST_STORE_SCHEMA_SCHEMA_H
@@ -10,10 +10,7 @@
 #include "driver/db/db.h"
 #include "store/schema/names.h"
 
-#define SCHEMA_VERSION 1 /* the schema version that this program uses */
-/* The same schema with closable streams. Programs before 0.4.0 would append to
- * closed streams, and this version makes them refuse the database. */
-#define SCHEMA_VERSION_CLOSING 2
+#define SCHEMA_VERSION 3 /* the schema version that this program uses */
 
 /* The target of an unfinished `moontide copy`, which every release refuses. */
 #define SCHEMA_VERSION_COPYING 1000000
@@ -34,8 +31,8 @@ struct schema_options {
  * in place.
  *
  * CONFIG if a table is missing and `create` is off, naming the table and
- * script. REFUSED if the partition count differs, if the schema is newer than
- * this program, or if it is older and `create` is off.
+ * script. REFUSED if the partition count differs, or if the schema has another
+ * version than this program.
  */
 enum status schema_prepare(struct db *db, const struct schema_options *options,
                            struct diag *diag) MUST_CHECK;
@@ -44,6 +41,9 @@ enum status schema_prepare(struct db *db, const struct schema_options *options,
  * subcommands. A database without the tables is REFUSED with a hint. */
 enum status schema_verify(struct db *db, const struct schema_options *options,
                           struct diag *diag) MUST_CHECK;
+
+/** Whether one of those functions was REFUSED because a migration is due. */
+bool schema_is_older(const struct diag *diag);
 
 /** Whether a table exists and is visible to the user. Reads the database's
  * catalog, so do not call it per batch. */
@@ -54,13 +54,13 @@ enum status schema_has_table(struct db *db, const struct names *names,
 /** Like db_begin_schema, but takes the lock at once on every database. */
 enum status schema_lock(struct db *db, struct diag *diag) MUST_CHECK;
 
-/** Inside db_begin_schema: applies the scripts of *tables (TABLE_BIT of each),
- * and adds the other tables of those scripts to the set. */
+/** Inside db_begin_schema: applies the scripts of `tables` (TABLE_BIT of
+ * each). */
 enum status schema_create(struct db *db, const struct names *names,
-                          table_bits *tables, struct diag *diag) MUST_CHECK;
+                          table_bits tables, struct diag *diag) MUST_CHECK;
 
-/** Creates all missing tables, including the optional ones. Appends one line
- * per change to `report`. */
+/** Like schema_prepare with `create`, and also installs the routines. Appends
+ * one line per change to `report`. */
 enum status schema_upgrade(struct db *db, const struct schema_options *options,
                            struct buffer *report, struct diag *diag) MUST_CHECK;
 

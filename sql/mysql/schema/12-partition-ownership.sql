@@ -1,10 +1,12 @@
--- Which worker processes are alive.
+-- Which worker processes are alive. schema_version has no default, so that the
+-- workers of schema versions 1 and 2 cannot register.
 CREATE TABLE IF NOT EXISTS ${partition_instances_table} (
     instance_id    VARCHAR(255) NOT NULL PRIMARY KEY,
     host_name      VARCHAR(255),
     started_at     DATETIME(6) NOT NULL,
     last_heartbeat DATETIME(6) NOT NULL,
-    expires_at     DATETIME(6) NOT NULL
+    expires_at     DATETIME(6) NOT NULL,
+    schema_version INT NOT NULL
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;
 

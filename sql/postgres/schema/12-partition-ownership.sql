@@ -1,10 +1,12 @@
--- Which worker processes are alive.
+-- Which worker processes are alive. schema_version has no default, so that the
+-- workers of schema versions 1 and 2 cannot register.
 CREATE TABLE IF NOT EXISTS ${partition_instances_table} (
     instance_id    VARCHAR(255) COLLATE "C" NOT NULL PRIMARY KEY,
     host_name      VARCHAR(255),
     started_at     TIMESTAMPTZ  NOT NULL,
     last_heartbeat TIMESTAMPTZ  NOT NULL,
-    expires_at     TIMESTAMPTZ  NOT NULL
+    expires_at     TIMESTAMPTZ  NOT NULL,
+    schema_version INTEGER NOT NULL
 );
 
 -- Which of them may apply each partition of a consumer. The generation rises

@@ -1,9 +1,11 @@
 -- Writes an instance's row. An instance that was presumed dead has lost its
 -- row, and this recreates it.
 -- ?1 instance  ?2 name of its host or NULL  ?3 lifetime in microseconds
+-- ?4 its schema version
 INSERT INTO ${partition_instances_table}
-       (instance_id, host_name, started_at, last_heartbeat, expires_at)
-SELECT ?1::text, ?2::text, n.at, n.at, n.at + ?3::bigint * interval '1 microsecond'
+       (instance_id, host_name, started_at, last_heartbeat, expires_at, schema_version)
+SELECT ?1::text, ?2::text, n.at, n.at, n.at + ?3::bigint * interval '1 microsecond',
+       ?4::bigint
   FROM (SELECT clock_timestamp()) AS n (at)
     ON CONFLICT (instance_id) DO UPDATE
    SET last_heartbeat = excluded.last_heartbeat,

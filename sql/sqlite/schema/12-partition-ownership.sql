@@ -1,11 +1,13 @@
--- Which worker processes are alive.
+-- Which worker processes are alive. schema_version has no default, so that the
+-- workers of schema versions 1 and 2 cannot register.
 CREATE TABLE IF NOT EXISTS ${partition_instances_table} (
     instance_id    TEXT NOT NULL PRIMARY KEY
         CHECK (length(instance_id) <= 255),
     host_name      TEXT CHECK (length(host_name) <= 255),
     started_at     TEXT NOT NULL,
     last_heartbeat TEXT NOT NULL,
-    expires_at     TEXT NOT NULL
+    expires_at     TEXT NOT NULL,
+    schema_version INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
 
 -- Which of them may apply each partition of a consumer. The generation rises

@@ -7,8 +7,11 @@ CREATE TABLE IF NOT EXISTS MOONTIDE_WRITE_LOCK (
 );
 
 CREATE TABLE IF NOT EXISTS ${schema_version_table} (
-    id           SMALLINT NOT NULL PRIMARY KEY CHECK (id = 1),
-    version      INTEGER NOT NULL,
-    installed_at TIMESTAMP(6) NOT NULL,
-    upgraded_at  TIMESTAMP(6)
+    id             SMALLINT NOT NULL PRIMARY KEY CHECK (id = 1),
+    version        INTEGER NOT NULL,
+    installed_at   TIMESTAMP(6) NOT NULL,
+    upgraded_at    TIMESTAMP(6),
+    oldest_program INTEGER,
+    migration_step INTEGER,
+    migration_key  VARCHAR(16000)
 );

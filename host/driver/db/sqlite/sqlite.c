@@ -406,6 +406,7 @@ const struct db_driver db_sqlite_driver = {
     .lookup = sqlite_bulk_lookup,
     .script = script,
     .now = now,
+    .backup = sqlite_backup,
     .wal_growth = sqlite_file_wal_growth,
     .round_trips = round_trips,
     .meter = set_meter,

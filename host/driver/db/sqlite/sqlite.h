@@ -103,6 +103,11 @@ enum status sqlite_file_check(const struct db_session *session,
 void sqlite_file_wal_growth(struct db_session *session, struct buffer *out);
 int64_t sqlite_file_wal_percent(struct db_session *session, bool trim);
 
+/* --- sqlite_backup.c ----------------------------------------------------- */
+
+enum status sqlite_backup(struct db_session *session, const char *suffix,
+                          struct buffer *path, struct diag *diag) MUST_CHECK;
+
 /* --- sqlite_error.c ------------------------------------------------------ */
 
 /** Turns the last call's failure into a status and a message. */

@@ -1,5 +1,6 @@
 #include "front/cli/dev/dev_host.h"
 
+#include "app/upgrade.h"
 #include "front/cli/dev/dev_derived.h"
 #include "front/cli/dev/dev_effects.h"
 #include "front/cli/dev/dev_prepare.h"
@@ -101,8 +102,10 @@ static enum status start(struct run *run, struct application *app,
         .wait_arg = run,
         .between = between,
         .between_arg = run};
-    enum status status = application_reach(
-        app, APPLICATION_DATABASE | APPLICATION_TABLES, diag);
+    bool migrated;
+    enum status status = upgrade_reach(
+        app, APPLICATION_DATABASE | APPLICATION_TABLES, run->options->stop,
+        &migrated, diag);
 
     trace->handlers.replays = true;
     if (status == STATUS_OK)

@@ -3,6 +3,7 @@
 #include "app/application.h"
 #include "app/rebuild/owed_tables.h"
 #include "app/tries.h"
+#include "app/upgrade.h"
 #include "base/json.h"
 #include "base/result.h"
 #include "driver/db/url.h"
@@ -97,8 +98,28 @@ static enum status upgrade(void *arg, struct diag *diag)
 {
     const struct upgrading *u = arg;
 
-    buffer_clear(u->report);
     return schema_upgrade(u->db, u->options, u->report, diag);
+}
+
+/* The user need not be a host's, so its privileges are not checked. */
+static enum status migrate(struct cli *cli, const struct settings *settings,
+                           struct db *db, struct buffer *report,
+                           struct diag *diag)
+{
+    struct application app;
+    struct migration_options options;
+    enum status status = application_load(settings, 0, TEXT_NONE, &app, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (cli->quiet && app.log.level < LOG_WARN)
+        app.log.level = LOG_WARN;
+    options = upgrade_options(&app);
+    options.check = NULL;
+    options.report = report;
+    status = migration_run(db, &options, diag);
+    application_close(&app);
+    return status;
 }
 
 static void announce_indexes(const char *table)
@@ -126,8 +147,10 @@ static enum status upgrade_schema(struct cli *cli,
 
     if (status != STATUS_OK)
         return status;
-    status = tries_schema(upgrade, &(struct upgrading){db, &options, &report},
-                          diag);
+    status = migrate(cli, settings, db, &report, diag);
+    if (status == STATUS_OK)
+        status = tries_schema(upgrade,
+                              &(struct upgrading){db, &options, &report}, diag);
     loaded = status == STATUS_OK && load_scripts(cli, settings, &app);
     if (loaded)
         status = erasure_indexes_create(&app, db, &report, diag);

@@ -1,0 +1,1 @@
+-- Replace the SQL routines, and drop the retired tables and columns.
