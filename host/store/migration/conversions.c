@@ -4,6 +4,7 @@ static const struct {
     const char *step;
     conversion_fn *convert;
 } CONVERSIONS[] = {
+    {"100-saga-steps", convert_saga_steps},
     {NULL, NULL},
 };
 

@@ -24,4 +24,6 @@ struct arena *migration_arena(struct migration_page *page);
 /** The function of a step, such as "210-job-counters", or NULL. */
 conversion_fn *conversions_find(const char *step);
 
+conversion_fn convert_saga_steps;
+
 #endif

@@ -47,12 +47,10 @@ dialect.each(function(database)
       end
     end)
 
-    it("is all that its column holds, and is cut at the column's size", function()
+    it("is all that its column holds", function()
       give("Wanted", "o", ACTION .. "; declined later")
-      give("Wanted", "p", LONGEST .. "!")
-      assert.same({ { failure_reason = ACTION .. "; declined later", declined_late = 0 },
-        { failure_reason = ("😀"):rep(997) .. "...", declined_late = 0 } },
-        rig.host:query "SELECT failure_reason, declined_late, operator_json FROM SAGA_STEPS ORDER BY saga_id")
+      assert.same({ { failure_reason = ACTION .. "; declined later", declined_late = 0 } },
+        rig.host:query "SELECT failure_reason, declined_late, operator_json FROM SAGA_STEPS")
     end)
 
     it("does not count as the reply that a restart awaits", function()

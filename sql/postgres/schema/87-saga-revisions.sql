@@ -1,5 +1,0 @@
--- The revision of each saga's state. An instance without a row has revision 0.
-CREATE TABLE IF NOT EXISTS ${saga_revisions_table} (
-    instance_id UUID NOT NULL PRIMARY KEY,
-    revision    BIGINT NOT NULL
-);
