@@ -27,7 +27,7 @@ PER_ROUND = 120  # the most events of others; more would make each rebuild slowe
 KEYED = ("people", "shops", "mirror", "directory", "census", "origins", "sightings", "picky")
 REBUILT = ("people", "letters")
 USED = ("MOONTIDE_INBOX", "MOONTIDE_SAGA_ASSOCIATIONS", "MOONTIDE_OUTBOX_DELAYS",
-        "MOONTIDE_FAILURE_TRACES", "MOONTIDE_JOB_DETAILS", "census", "origins")
+        "MOONTIDE_JOBS WHERE stack_trace IS NOT NULL", "census", "origins")
 SECRET = b"the secret of the forget campaign"
 SETTINGS = """return { workers = 1, batch = 20, stop_timeout = "90s", reload = { watch = false },
   secrets = { hooks = "whsec_""" + base64.b64encode(SECRET).decode() + """" },

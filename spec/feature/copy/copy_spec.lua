@@ -396,11 +396,10 @@ dialect.each(function(database)
     end)
 
     it("fails before it copies, if the source cannot take the mark", function()
-      start(database)
-      local target = empty(dialect.sqlite())
-      app.db:execute "DROP TABLE MOONTIDE_STATE"
-      assert.matches("cannot write to the source.*MOONTIDE_STATE.*schema upgrade",
-        app:fails(78, "copy", "--to", target.url, "--mark-source"))
+      start(dialect.sqlite())
+      local target = empty(database)
+      app.db:execute "CREATE TRIGGER frozen BEFORE INSERT ON MOONTIDE_STATE BEGIN SELECT RAISE(ABORT, 'frozen'); END"
+      assert.matches("cannot write to the source.*frozen", app:moontide("copy", "--to", target.url, "--mark-source").err)
       assert.same({}, target:tables())
       app:ok("copy", "--to", target.url)
     end)

@@ -56,13 +56,33 @@ dialect.each(function(database)
       assert.equal(1, entry.count)
       tables[entry.table:lower()], ids[entry.place .. " " .. entry.name] = true, entry.ids[1]
     end
-    assert.same({ "moontide_job_details", "moontide_jobs", "moontide_outbox_delays", "outbox", "saga_deadlines",
-      "saga_instances" }, holders(rig, "ANN"))
+    assert.same({ "moontide_jobs", "moontide_outbox_delays", "outbox", "saga_deadlines", "saga_instances" },
+      holders(rig, "ANN"))
     for _, holder in ipairs(holders(rig, "ANN")) do assert.is_true(tables[holder], holder) end
     assert.equal("O-1", ids["sagas order"])
     assert.equal("P-1", ids["sagas parcel"])
     assert.matches("^%x+%-%x+%-", ids["sagas by-name"])
     assert.is_false(report.complete)
+  end)
+
+  it("redacts the details of a finished job, and the stack traces of failures", function()
+    rig = erasure.start(database, [[
+      add(moontide.event_type "Called" { store = "typed", fields = { customer = t.text(), name = t.text() },
+        personal = { subject = "customer", erase = { name = "" } } })
+      add(moontide.listener "caller" { delivery = "deferred", on = { Called = function() end } })
+      add(moontide.listener "strict" { start = "beginning", retry = { attempts = 1 },
+        on = { Named = function() error "refused" end } })
+    ]])
+    erasure.name(rig, "C-1", "Ann Lee")
+    rig.host:emit("Called", { customer = "C-1", name = "Ann Lee" })
+    rig.host:run { failures = true }
+    rig:query [[UPDATE MOONTIDE_JOBS SET unique_text = 'call Ann Lee', gave_up = 'no Ann Lee',
+      errors = '{"error":"no Ann Lee"}', stack_trace = 'in function Ann Lee']]
+    rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET stack_trace = 'in function Ann Lee'"
+    rig:query [[INSERT INTO MOONTIDE_INBOX_LETTERS (id, inbox_name, reason, received_at, stack_trace)
+      SELECT id, 'replies', 'refused', created_at, stack_trace FROM MOONTIDE_JOBS]]
+    assert.is_false(rig.host:forget("C-1").partial)
+    assert.same({}, holders(rig, "Ann"))
   end)
 
   it("gives subject.Forgotten a key if it lacks the member of moontide.by #slow", function()

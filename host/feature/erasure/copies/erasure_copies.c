@@ -7,7 +7,7 @@
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
 
-#define COLUMNS_MAX 4
+#define COLUMNS_MAX 6
 #define LINKS_MAX   3
 
 #define EMPTY TEXT_LITERAL("{}")
@@ -56,7 +56,7 @@ static const struct place PLACES[] = {
     {"undelivered", TABLE_UNDELIVERED, SQL_ERASURE_IN_UNDELIVERED, 2, 1,
      .reason = "the message has not been applied; retry or skip it",
      .columns = {{"failure_reason", MESSAGE}, {"message_copy", KEEP},
-                 {"resolved_key", KEY}}},
+                 {"resolved_key", KEY}, {"stack_trace", MESSAGE}}},
     {"command-results", TABLE_COMMAND_RESULTS, SQL_ERASURE_IN_RESULTS, 2, 1,
      .columns = {{"outcome", OUTCOME}}},
     {"sagas", TABLE_SAGA_INSTANCES, SQL_ERASURE_IN_SAGAS, 3, 1, OF_SAGA,
@@ -72,7 +72,7 @@ static const struct place PLACES[] = {
     {"deadlines", TABLE_SAGA_DEADLINES, SQL_ERASURE_IN_DEADLINES, 3, 1, OF_SAGA,
      .reason = ACTIVE_SAGA,
      .columns = {{"payload_json", KEEP}, {"metadata_json", KEEP},
-                 {"failure_reason", KEEP}}},
+                 {"failure_reason", KEEP}, {"stack_trace", KEEP}}},
     {"outbox", TABLE_OUTBOX, SQL_ERASURE_IN_OUTBOX, 3, 3, OF_MESSAGE,
      .reason = UNSENT,
      .columns = {{"payload", PAYLOAD}, {"metadata", DOCUMENT},
@@ -81,14 +81,12 @@ static const struct place PLACES[] = {
      OF_MESSAGE, .reason = UNSENT,
      .columns = {{"payload", KEEP}, {"metadata", KEEP}, {"ordering_key", KEY}}},
     {"inbox-letters", TABLE_INBOX_LETTERS, SQL_ERASURE_IN_INBOX_LETTERS,
-     .columns = {{"reason", MESSAGE}}},
+     .columns = {{"reason", MESSAGE}, {"stack_trace", MESSAGE}}},
     {"jobs", TABLE_JOBS, SQL_ERASURE_IN_JOBS, 3, 2, OF_MESSAGE,
      .reason = UNFINISHED_JOB,
-     .columns = {{"last_error", MESSAGE}, {"ordering_key", KEY}}},
-    {"jobs", TABLE_JOB_DETAILS, SQL_ERASURE_IN_JOB_DETAILS, 3, 2, OF_MESSAGE,
-     .key = "job_id", .reason = UNFINISHED_JOB,
-     .columns = {{"gave_up", MESSAGE}, {"errors", MESSAGE},
-                 {"unique_text", MESSAGE}}},
+     .columns = {{"last_error", MESSAGE}, {"ordering_key", KEY},
+                 {"gave_up", MESSAGE}, {"errors", MESSAGE},
+                 {"unique_text", MESSAGE}, {"stack_trace", MESSAGE}}},
 };
 /* clang-format on */
 
@@ -186,6 +184,9 @@ static void find_owner(const struct search *s, struct copy *copy,
     copy->doubtful = !copy->own && !named.others &&
                      erasure_work_may_own(work, copy->links[0]);
     copy->linked |= copy->own || copy->origin != 0 || named.subject;
+    /* While on_failed runs, the job's own error is in gave_up. */
+    if (place->table == TABLE_JOBS)
+        copy->linked |= erasure_owners_named(work, copy->columns[2]).subject;
 }
 
 static struct copy copy_of(const struct search *s, struct db_rows *row,

@@ -47,13 +47,14 @@ static const struct erasure_layout LAYOUTS[] = {
      "correct it in a handler for " MESSAGE_FORGOTTEN ", or " DELETE},
     {"undelivered", TABLE_UNDELIVERED, KIND_LETTER,
      {"id", NULL, "resolved_key", NULL, "message_copy"},
-     " resolved_key failure_reason ", "retry or skip the message"},
+     " resolved_key failure_reason stack_trace ", "retry or skip the message"},
     {"command-results", TABLE_COMMAND_RESULTS, KIND_WORK,
      {"id", "aggregate_type", "aggregate_id", NULL, "outcome", NULL, NULL,
       "aggregate_type"}, " aggregate_id ", DELETE},
     {"deadlines", TABLE_SAGA_DEADLINES, KIND_SAGA,
      {"id", "saga_type", "saga_id", NULL, "payload_json", "metadata_json"},
-     " failure_reason ", "let the deadline pass, or delete the saga"},
+     " failure_reason stack_trace ",
+     "let the deadline pass, or delete the saga"},
     {"saga-steps", TABLE_SAGA_STEPS, KIND_SAGA,
      {"id", "saga_type", "saga_id", NULL, "message_json"}, " failure_reason ",
      "let the saga continue, or delete it"},
@@ -73,9 +74,8 @@ static const struct erasure_layout LAYOUTS[] = {
       "metadata"}, " ordering_key last_error ", DELETE},
     {"jobs", TABLE_JOBS, KIND_WORK,
      {"id", "listener", "ordering_key", "event_id"},
-     " ordering_key last_error ", "delete the job"},
-    {"jobs", TABLE_JOB_DETAILS, KIND_WORK, {"job_id", NULL, NULL, "job_id"},
-     " unique_text gave_up errors ", "delete the job"},
+     " ordering_key last_error unique_text gave_up errors stack_trace ",
+     "delete the job"},
     {"ids", TABLE_INBOX, KIND_WORK, {"id", "inbox_name"}, " message_id ",
      EXPIRE},
     {"ids", TABLE_SKIPPED, KIND_WORK, {"id", "source_name", "resolved_key"},
@@ -94,7 +94,6 @@ static const struct parent {
      "inbox_name"},
     {TABLE_UNDELIVERED, TABLE_CONSUMERS, "consumer_id", "id", ROLE_NAME,
      "consumer_name"},
-    {TABLE_JOB_DETAILS, TABLE_JOBS, "job_id", "id", ROLE_NAME, "listener"},
     {TABLE_SAGA_ROUNDS, TABLE_SAGA_STEPS, "instance_id", "instance_id",
      ROLE_NAME, "saga_type"},
     {TABLE_SAGA_ROUNDS, TABLE_SAGA_STEPS, "instance_id", "instance_id",
@@ -334,9 +333,9 @@ enum status erasure_tables_list(struct erasure_work *work, bool hosts,
 {
     struct listing l = {work, tables, NULL, false};
     struct erasure_names installations;
-    enum status status = erasure_work_names(work, SQL_ERASURE_TABLES,
-                                            "declaration_fingerprint",
-                                            &installations, diag);
+    /* Each application has one table of consumers, which has this column. */
+    enum status status = erasure_work_names(
+        work, SQL_ERASURE_TABLES, "halt_reason", &installations, diag);
 
     *tables = (struct erasure_tables){.count = 0};
     l.shares = installations.count > 1;
