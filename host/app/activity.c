@@ -1,11 +1,11 @@
 #include "app/activity.h"
 
 #include "app/figures.h"
+#include "base/json.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 
-#define KIND_KEY  "key"  /* its subject is "PARTITION TAG POSITION TOPIC" */
+#define KIND_KEY  "key"  /* its subject is [partition, tag, position, topic] */
 #define KIND_LOCK "lock" /* its subject describes the holder */
 
 static const struct figure_set ACTIVITY = {"activity", ACTIVITY_KEEP_US};
@@ -15,9 +15,10 @@ static const char *key_subject(const struct activity *a, struct arena *arena)
     struct buffer text = BUFFER_EMPTY;
     const char *subject;
 
-    buffer_printf(&text, "%" PRId64 " %" PRId64 " %" PRId64 " %s",
-                  a->busiest.partition, a->busiest.tag, a->busiest.position,
-                  a->source);
+    buffer_printf(&text, "[%" PRId64 ",%" PRId64 ",%" PRId64 ",",
+                  a->busiest.partition, a->busiest.tag, a->busiest.position);
+    json_write_string(&text, text_of(a->source));
+    buffer_append_char(&text, ']');
     subject = arena_string(arena, buffer_text(&text));
     buffer_free(&text);
     return subject;
@@ -50,30 +51,48 @@ enum status activity_add(struct application *app, const struct activity *list,
     return status;
 }
 
+static bool parse_key(struct text subject, struct busy_key *key,
+                      struct json_value *topic)
+{
+    int64_t *const numbers[] = {&key->partition, &key->tag, &key->position};
+    struct json_members items;
+
+    if (subject.data[0] != '[' || json_check(subject, NULL, NULL) != STATUS_OK)
+        return false;
+    items = json_members_of(json_first(subject));
+    for (size_t i = 0; i < sizeof(numbers) / sizeof(*numbers); i++)
+        if (!json_items_next(&items, topic) ||
+            !json_decode_int64(*topic, numbers[i]))
+            return false;
+    return json_items_next(&items, topic) && topic->kind == JSON_STRING;
+}
+
 /* The figures of one key are adjacent, and `sum` has the previous ones. */
 static void take_key(struct activity *a, const struct figure *f,
-                     struct busy_key *sum)
+                     struct busy_key *sum, struct arena *arena)
 {
     struct busy_key key = {.messages = f->amount};
-    char *rest;
+    struct buffer source = BUFFER_EMPTY;
+    struct json_value topic;
 
-    key.partition = strtoll(f->subject, &rest, 10);
-    key.tag = strtoll(rest, &rest, 10);
-    key.position = strtoll(rest, &rest, 10);
+    if (!parse_key(text_of(f->subject), &key, &topic))
+        return;
     if (key.partition == sum->partition && key.tag == sum->tag)
         key.messages += sum->messages;
     *sum = key;
-    if (*rest == ' ' && key.messages > a->busiest.messages) {
-        a->busiest = key;
-        a->source = rest + 1;
-    }
+    if (key.messages <= a->busiest.messages)
+        return;
+    json_decode_string(topic, &source);
+    a->busiest = key;
+    a->source = arena_string(arena, buffer_text(&source));
+    buffer_free(&source);
 }
 
 static void take(struct activity *a, const struct figure *f, int64_t now,
-                 struct busy_key *sum)
+                 struct busy_key *sum, struct arena *arena)
 {
     if (strcmp(f->kind, KIND_KEY) == 0)
-        take_key(a, f, sum);
+        take_key(a, f, sum, arena);
     if (strcmp(f->kind, KIND_LOCK) == 0 &&
         (a->holder == NULL || now - f->at < a->holder_age_us)) {
         a->holder = f->subject;
@@ -108,7 +127,7 @@ enum status activity_read(struct application *app,
             *last = (struct activity){.consumer = f->consumer};
             sum.messages = 0;
         }
-        take(last, f, figures.now, &sum);
+        take(last, f, figures.now, &sum, arena);
     }
     return status;
 }

@@ -126,13 +126,10 @@ enum status figures_add(struct application *app, const struct figure_set *set,
     struct arena arena = ARENA_EMPTY;
     struct buffer row = BUFFER_EMPTY;
     struct figures list = {.count = 0};
-    struct state_table state;
-    enum status status = state_table_open(&state, app->db,
-                                          &app->settings->names, diag);
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
+    enum status status = db_begin(app->db, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    status = db_begin(app->db, diag);
     if (status == STATUS_OK)
         status = db_lock_wait(app->db, DB_WAIT_SHORT, diag);
     /* Writing a second row excludes other writers, even of a new set. */

@@ -104,17 +104,16 @@ enum status first_names_read(struct application *app, struct script *script,
                              struct diag *diag)
 {
     struct reading r = {.app = app};
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     size_t count;
     const struct first_name *list = script_first_names(script, &count);
     enum status status;
 
     if (count == 0)
         return STATUS_OK;
-    status = state_table_open(&state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = state_table_list(&state, STATE_KIND, NULL, &r.arena,
-                                  &r.records, &r.count, diag);
+    status = state_table_list(&state, STATE_KIND, NULL, &r.arena, &r.records,
+                              &r.count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const char *stored;
 

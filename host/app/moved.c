@@ -6,8 +6,8 @@
 
 enum status moved_check(struct application *app, struct diag *diag)
 {
-    const struct state_table state = {app->db, &app->settings->names,
-                                      app->reads_state, false};
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     struct arena arena = ARENA_EMPTY;
     struct state_row *rows;
     size_t count;
@@ -49,9 +49,8 @@ enum status moved_set(struct application *app, const char *to, bool trial,
     if (status != STATUS_OK)
         return status;
     db_use_catalog(db, app->catalog);
-    status = state_table_open(&state, db, &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = db_begin(db, diag);
+    state = state_table_of(db, &app->settings->names);
+    status = db_begin(db, diag);
     if (status == STATUS_OK && to != NULL)
         status = write_mark(&state, to, clock_now(&app->clock), diag);
     else if (status == STATUS_OK)

@@ -171,9 +171,6 @@ struct declaration {
     bool closes; /* its streams can be closed */
     /* moontide.decision: reads events by tag, and has one command */
     bool by_tags;
-    /* Names a parameter that received the decision's arguments in 0.4.0, uses
-     * their members, and no longer receives them; or NULL. */
-    const char *lost_arguments;
     /* listeners */
     struct delivery_rule delivery;
     bool starts_now;   /* start = "now": skips earlier messages */

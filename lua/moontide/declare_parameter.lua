@@ -4,7 +4,6 @@
 ---@field name? string nil if the function has no such parameter
 ---@field table? boolean it is named `args`, or a member of it is used
 ---@field tested? boolean it has another name, and is tested for truth or compared
----@field indexed? boolean a helper uses a member of it, or it has a table as its default
 
 ---@param words string
 ---@return table<string, true>
@@ -125,14 +124,11 @@ local function use_of(inspect, fn, index, depth)
       use.table = true
     elseif BEFORE_TEST[before] or AFTER_TEST[after] or before == "(" and BEFORE_TEST[tokens[at - 2]] then
       use.tested = true
-      use.indexed = use.indexed or after == "or" and (tokens[at + 2] == "{" or type(upvalues[tokens[at + 2]]) == "table"
-        and not INDEX[tokens[at + 3]])
     elseif (depth or 0) < CALL_DEPTH then
       local helper, position = callee(inspect, tokens, at, upvalues)
       local its = type(helper) == "function"
         and use_of(inspect, helper, position + math.max(0, index - #names - 1), (depth or 0) + 1) or {}
       helper_tests = helper_tests or its.tested == true
-      use.indexed = use.indexed or its.table or its.indexed
     end
   end
 

@@ -86,10 +86,6 @@ local function take_decision(d, inspect, warnings)
         .. "but the arguments under strict; name the parameter args, or wrap the function in one without it")
         :format(d.file, d.line, d.name, what, use.name, value)
     end
-    -- Moontide 0.4.0 passed the arguments to every `apply`, but to `initial` only if its own code used a member.
-    if use.tested and (use.table or use.indexed and fn ~= d.initial) then
-      d.lost_arguments = d.lost_arguments or ('the parameter "%s" of %s'):format(use.name, what)
-    end
     return use
   end
   if d.initial then

@@ -13,7 +13,6 @@ return {
   database = "sqlite:moontide.db",
   scripts = "handlers",
   strict = true, -- declared values arrive in one form, and null as nil
-  schema = { require_safeguards = true }, -- never run without their tables
   outbox = { relay = true, keep = "7d" }, -- without `keep`, rows stay for ever
   jobs = { keep = "7d" },
   deploy = { abandon_after = "5m" }, -- old hosts go back if the new ones vanish

@@ -1,7 +1,6 @@
 -- A missing privilege is not the fault of a message, so it never causes a message to be lost.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
-local webhook = require "spec.support.webhook_sink"
 
 local PRELUDE = 'local m = require "moontide"\nreturn '
 
@@ -14,7 +13,7 @@ dialect.servers(function(database)
       app = application.new { database = database, handlers = { ["all.lua"] = PRELUDE .. script } }
       app.db:execute "CREATE TABLE seen (id BIGINT PRIMARY KEY)"
       app:ok("run", "--until-idle")
-      app:configure "schema = { create = false }"
+      app:configure "schema = { create = false, require_safeguards = false }"
       local role = ("spec_%s"):format(app.root:match "(%w+)$"):lower()
       url = app.db.url:gsub("://[^/@]*@", "://" .. role .. ":secret@")
       local setup
@@ -119,29 +118,6 @@ dialect.servers(function(database)
         end)
       end
     end
-
-    it("does not hide the stored idempotency keys from a new host", function()
-      start("m.event_type 'Unused' {}", "seen")
-      local sink = webhook(app)
-      app:configure 'http = { allow = { "127.0.0.1" } }'
-      app:write("handlers/all.lua", PRELUDE .. ([[m.listener "l" { start = "beginning", on_error = "dead_letter",
-        retry = { attempts = 1 }, on = { ["thing.Happened"] = function(event, ctx)
-          if event.position > 1 then return end
-          local cached = #ctx:query "SELECT id FROM seen" > 0
-          if not cached then ctx:http { url = %q, json = { n = "token" } } end
-          ctx:http { url = %q, json = { n = "charge" } }
-          assert(cached)
-        end } }]]):format(sink.url, sink.url))
-      app:moontide("run", "--until-idle")
-      app.db:execute(("INSERT INTO seen VALUES (1); GRANT ALL ON MOONTIDE_CALL_KEYS TO %s; \z
-        REVOKE DELETE ON MOONTIDE_CALL_KEYS FROM %s"):format(who, who))
-      app:ok("dead-letters", "retry", "--all")
-      app:configure 'http = { allow = { "127.0.0.1" } }, schema = { create = false }'
-      local result = run()
-      assert.same({ 0, 1 }, { result.code, select(2, result.err:gsub("DELETE on MOONTIDE_CALL_KEYS", "")) }, result.err)
-      local requests = sink:requests()
-      assert.equal(requests[2].headers["idempotency-key"], requests[3].headers["idempotency-key"])
-    end)
 
     it("can be caught by ctx:try if the handler's statement needs it", function()
       start([[m.listener "l" { start = "beginning", on = { ["thing.Happened"] = function(_, ctx)

@@ -213,12 +213,6 @@ static enum status read_names(struct status_reading *reading, struct diag *diag)
     return first_names_read(app, app->script, diag);
 }
 
-static enum status open_state(struct status_reading *reading, struct diag *diag)
-{
-    return state_table_open(&reading->report->state, reading->app->db,
-                            &reading->app->settings->names, diag);
-}
-
 static enum status read_rates(struct status_reading *reading, struct diag *diag)
 {
     const struct status_report *before = reading->request->before;
@@ -232,7 +226,6 @@ static enum status read_snapshot(struct status_reading *reading,
                                  struct diag *diag)
 {
     static const struct step first[] = {
-        {.read = open_state},
         {.read = status_topics_read, .fills = UNREAD_TOPICS},
         {.read = status_table_source_read},
         {.read = status_consumers_read, .fills = UNREAD_CONSUMERS},
@@ -381,6 +374,7 @@ enum status status_read(struct application *app,
 
     *report = (struct status_report){
         .arena = ARENA_EMPTY,
+        .state = state_table_of(app->db, &app->settings->names),
         .now_us = reading.now_us,
         .taken_us = clock_monotonic(),
         .alone = request->consumer != NULL,

@@ -128,16 +128,15 @@ static enum status excuse_typed_events(const struct status_reading *reading,
 {
     struct application *app = reading->app;
     struct arena *arena = &reading->report->arena;
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     const char *entry = NULL;
     enum status status;
 
     if (change->verdict != FINGERPRINT_OLDER_CODE || d->own_version[0] == '\0')
         return STATUS_OK;
-    status = state_table_open(&state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = manifest_read_entry(&state, d->name, OWN_CODE_KEY, arena,
-                                     &entry, diag);
+    status = manifest_read_entry(&state, d->name, OWN_CODE_KEY, arena, &entry,
+                                 diag);
     if (status == STATUS_OK && own_code_explains(entry, d, stored, arena))
         *change = (struct fingerprint_change){.verdict = FINGERPRINT_EQUAL};
     return status;

@@ -69,6 +69,9 @@ static const struct cli_option plan_options[] = {
     {.name = "user",
      .argument = "NAME",
      .doc = "check the privileges of this database user, which the hosts use"},
+    {.name = "role",
+     .argument = "ROLE",
+     .doc = "check the privileges of host (default), reader or eraser"},
     {.name = NULL},
 };
 

@@ -2,7 +2,7 @@
 
 #include "app/deploy/apply/contest.h"
 #include "app/deploy/apply/plan_apply.h"
-#include "app/deploy/plan/plan_database.h"
+#include "app/deploy/plan/plan_rights.h"
 #include "app/installation_name.h"
 #include "app/upgrade.h"
 #include "base/system.h"
@@ -93,7 +93,7 @@ enum status start_application(struct start *start,
         status = wait_for_others(start, app, tried, diag);
     } while (tried != STATUS_OK && status == STATUS_OK);
     if (status == STATUS_PERMANENT && diag->denied && app->script != NULL)
-        plan_database_explain(app, diag);
+        status = plan_rights_explain(app, diag);
     if (status != STATUS_OK)
         application_close(app);
     return status;

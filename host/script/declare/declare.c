@@ -357,7 +357,6 @@ static void take_aggregate(struct declare_build *b, size_t index)
     lua_pop(b->L, 1);
     d->arguments = take_arguments(b, d);
     d->by_tags = declare_boolean(b, b->at, "by_tags");
-    d->lost_arguments = declare_text(b, "lost_arguments").data;
     d->closes = declare_boolean(b, b->at, "closes");
     b->code->query = declare_function(b, "query");
     d->snapshot_every = declare_integer(b, b->at, "snapshot_every");

@@ -213,14 +213,14 @@ enum status rights_check(struct db *db, const struct rights_wanted *wanted,
     while (shown > SHOWN_MAX || (shown > 0 && grants.data[shown - 1] != ';'))
         shown--;
     if (status == STATUS_OK && grants.len > 0)
-        status = diag_set(
-            diag, STATUS_REFUSED,
-            "the database user lacks privileges; connect as "
-            "another user, or run: %.*s%s",
-            (int)shown, grants.data,
-            shown < grants.len
-                ? " -- `moontide plan --role ROLE` prints the rest"
-                : "");
+        status = diag_set(diag, STATUS_REFUSED,
+                          "the database user lacks privileges; connect as "
+                          "another user, or run: %.*s%s",
+                          (int)shown, grants.data,
+                          shown < grants.len
+                              ? " -- `moontide plan --user NAME --role ROLE` "
+                                "prints the rest"
+                              : "");
     buffer_free(&grants);
     return status;
 }

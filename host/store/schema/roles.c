@@ -3,7 +3,7 @@
 #include "base/arena.h"
 
 static const char *const WORDS[] = {
-    [ROLE_READER] = "reader", [ROLE_HOST] = "host", [ROLE_ERASER] = "eraser"};
+    [ROLE_HOST] = "host", [ROLE_READER] = "reader", [ROLE_ERASER] = "eraser"};
 
 const char *roles_word(enum role role)
 {
@@ -12,7 +12,7 @@ const char *roles_word(enum role role)
 
 bool roles_find(const char *word, enum role *role)
 {
-    for (*role = ROLE_READER; *role <= ROLE_ERASER; (*role)++)
+    for (*role = ROLE_HOST; *role <= ROLE_ERASER; (*role)++)
         if (strcmp(word, WORDS[*role]) == 0)
             return true;
     return false;

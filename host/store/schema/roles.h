@@ -8,8 +8,7 @@
 #include "store/schema/names.h"
 #include "store/schema/rights.h"
 
-/** Each role includes the one before it. */
-enum role { ROLE_READER, ROLE_HOST, ROLE_ERASER };
+enum role { ROLE_HOST, ROLE_READER, ROLE_ERASER };
 
 const char *roles_word(enum role role);
 /** Returns false if no role has this name. */

@@ -260,7 +260,6 @@ describe("the manual's page of codes", function()
     -- These come from a server or a setting; see below, storage/grants_spec.lua and model/tag_change_spec.lua.
     local covered = { routine = true, trigger = true, grants = true, ["optional-grants"] = true, spelling = true }
     covered["added-source"] = true -- spec/run/tenants_spec.lua has the databases for it
-    covered.arguments = true -- spec/model/decision_parameter_spec.lua has a database of 0.4.0
     covered["failing-commands"], covered["past-events"], covered["step-payload"] = true, true, true -- stranded_spec.lua
     covered["kept-table"] = true -- rollback_work_spec.lua deploys three times
     covered.repeats = true -- held_return_spec.lua deploys four times

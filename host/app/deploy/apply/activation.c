@@ -118,10 +118,9 @@ static enum status read_manifest(struct activations *all, struct diag *diag)
 enum status activations_read(struct activations *all, struct diag *diag)
 {
     struct application *app = all->deployment->app;
-    enum status status = state_table_open(&all->state, app->db,
-                                          &app->settings->names, diag);
 
-    return status == STATUS_OK ? read_manifest(all, diag) : status;
+    all->state = state_table_of(app->db, &app->settings->names);
+    return read_manifest(all, diag);
 }
 
 enum status activations_begin(struct activations *all,
@@ -130,13 +129,12 @@ enum status activations_begin(struct activations *all,
 {
     struct application *app = all->deployment->app;
     bool locked = false;
-    enum status status = state_table_open(&all->state, app->db,
-                                          &app->settings->names, diag);
+    enum status status;
 
+    all->state = state_table_of(app->db, &app->settings->names);
     all->list = arena_alloc_zero(&all->arena, (count + 1) * sizeof(*all->list));
     all->count = count;
-    if (status == STATUS_OK)
-        status = db_begin(app->db, diag);
+    status = db_begin(app->db, diag);
     /* Another deployment may have ended during the wait for the locks. */
     for (int pass = 0; status == STATUS_OK && pass <= (int)locked; pass++) {
         status = read_manifest(all, diag);

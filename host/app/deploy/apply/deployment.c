@@ -123,12 +123,10 @@ enum status deployment_activate_features(const struct deployment *deployment,
                                          struct diag *diag)
 {
     struct application *app = deployment->app;
-    struct state_table state;
-    enum status status = state_table_open(&state, app->db,
-                                          &app->settings->names, diag);
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
+    enum status status = db_begin(app->db, diag);
 
-    if (status == STATUS_OK)
-        status = db_begin(app->db, diag);
     if (status == STATUS_OK)
         status = record_features(deployment, &state, diag);
     return finish(deployment, status, diag);

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 
 /* The value lists the taker, and then pairs. A source is paired with its
- * highest checkpoint, followed by that of each partition. 0.5.0 reads only the
- * first number, and ignores the other pairs. */
+ * highest checkpoint, followed by that of each partition. A row of 0.5.0 has
+ * only the first number. */
 #define KIND      "left-type"
 #define HEIR      TEXT_LITERAL("heir")
 #define AGGREGATE TEXT_LITERAL("aggregate")

@@ -147,17 +147,12 @@ enum status lost_types_record(struct application *app,
                               const struct script *script, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     struct lost_types lost = {
         .app = app, .script = script, .state = &state, .arena = &arena};
-    enum status status = STATUS_OK;
-    size_t count;
+    enum status status = lost_types_find(&lost, diag);
 
-    (void)script_aggregates(script, &count);
-    if (count > 0)
-        status = state_table_open(&state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK && count > 0)
-        status = lost_types_find(&lost, diag);
     if (status == STATUS_OK && lost.count > 0)
         status = store(&lost, diag);
     arena_free(&arena);

@@ -1,7 +1,6 @@
 /*
  * Predecessor -- what the manifest knows about the scripts that own a consumer.
- * A program before 0.5.0 stores no facts, and its deployments outdate the
- * stored ones.
+ * The facts are missing or outdated if a program before 0.5.0 deployed last.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_PREDECESSOR_H
 #define HOST_APP_DEPLOY_FACTS_PREDECESSOR_H

@@ -70,7 +70,8 @@ enum status rebuild_notes_read(struct application *app, const char *consumer,
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, consumer};
     const struct declaration *d;
     struct consumer_row row = {.exists = false};
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     struct diag ignored; /* the rebuild reports an unknown name */
     enum status status;
 
@@ -83,9 +84,7 @@ enum status rebuild_notes_read(struct application *app, const char *consumer,
         status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK && row.exists && row.has_fingerprint &&
         registry_verdict(&row, &d->fingerprint) != FINGERPRINT_EQUAL) {
-        status = state_table_open(&state, app->db, &app->settings->names, diag);
-        if (status == STATUS_OK)
-            status = read_dropped(&state, d, &row, arena, notes, diag);
+        status = read_dropped(&state, d, &row, arena, notes, diag);
         if (status == STATUS_OK)
             status = read_hosts(app, &state, d, arena, notes, diag);
     }

@@ -37,11 +37,10 @@ enum status totals_check(struct application *app, const struct declaration *d,
                          struct diag *diag)
 {
     const char *dropped = NULL;
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     enum status status = fingerprint_check_accept(change, d->name, diag);
 
-    if (status == STATUS_OK)
-        status = state_table_open(&state, app->db, &app->settings->names, diag);
     if (status == STATUS_OK)
         status = dropped_source_find(&state, row, d->sources, &dropped, diag);
     if (dropped != NULL)

@@ -19,15 +19,13 @@ enum status unsupervised_hosts_add(struct application *app,
                                    const char *instance, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     struct state_row *rows = NULL;
     size_t count = 0;
-    enum status status = state_table_open(&state, app->db,
-                                          &app->settings->names, diag);
+    enum status status = state_table_list(&state, KIND, NULL, &arena, &rows,
+                                          &count, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    status = state_table_list(&state, KIND, NULL, &arena, &rows, &count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         bool lives = true;
 

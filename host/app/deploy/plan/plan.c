@@ -14,6 +14,7 @@
 #include "app/deploy/plan/plan_prefixes.h"
 #include "app/deploy/plan/plan_projection.h"
 #include "app/deploy/plan/plan_readers.h"
+#include "app/deploy/plan/plan_rights.h"
 #include "app/deploy/plan/plan_sagas.h"
 #include "app/deploy/plan/plan_sources.h"
 #include "app/deploy/plan/plan_values.h"
@@ -334,12 +335,10 @@ static enum status inspect_settings(struct plan *plan, struct diag *diag)
 static enum status read_previous(struct plan *plan, struct diag *diag)
 {
     struct application *app = plan->app;
-    enum status status = state_table_open(&plan->state, app->db,
-                                          &app->settings->names, diag);
+    enum status status;
 
-    if (status == STATUS_OK)
-        status = manifest_read(&plan->state, &plan->arena, &plan->previous,
-                               diag);
+    plan->state = state_table_of(app->db, &app->settings->names);
+    status = manifest_read(&plan->state, &plan->arena, &plan->previous, diag);
     if (status == STATUS_OK)
         status = release_read(&plan->state, &plan->previous, plan->script,
                               &plan->arena, &plan->release, diag);
@@ -401,8 +400,9 @@ static const struct {
     enum status (*run)(struct plan *, struct diag *);
     enum feature_finding features; /* whose inspections replace a NULL `run` */
 } INSPECTIONS[] = {
-    {.run = read_previous},
     {.run = inspect_settings},
+    {.run = plan_rights},
+    {.run = read_previous},
     {.run = plan_database_tables},
     {.run = plan_database_routines},
     {.run = plan_database_tags},

@@ -14,6 +14,7 @@
 #include "app/deploy/facts/type_scan.h"
 #include "app/deploy/plan/verdicts.h"
 #include "base/result.h"
+#include "store/schema/roles.h"
 
 enum plan_occasion {
     PLAN_START,
@@ -46,7 +47,8 @@ struct plan {
     struct script *script;
     enum plan_occasion occasion;
     bool accept;        /* `reload --accept` */
-    const char *user;   /* in a preview: the hosts' database user, or NULL */
+    const char *user;   /* in a preview: the database user, or NULL */
+    enum role role;     /* whose privileges that user needs */
     bool for_status;    /* skips what depends on the hosts' own environment */
     bool skips_sources; /* the caller inspects them itself */
     const struct status_report *report; /* if the caller has read one */

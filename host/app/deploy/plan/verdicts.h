@@ -63,7 +63,6 @@ enum verdict {
     X(OLDER_TAG, "older-tag", WARN, WARN)                                      \
     X(MISSED_EVENTS, "missed-events", REFUSE, REFUSE)                          \
     X(SPELLING, "spelling", WARN, WARN)                                        \
-    X(ARGUMENTS, "arguments", WARN, ACCEPT)                                    \
     X(REMOVED_TAG, "removed-tag", ALLOW, ALLOW)                                \
     X(QUERY, "query", WARN, ACCEPT)                                            \
     X(SCHEDULE, "schedule", ALLOW, ALLOW)                                      \

@@ -214,7 +214,8 @@ static enum status check_former(const struct read_progress *progress,
     struct event_filter filter = declaration_filter(d);
     struct topic *topic = topics_find(&app->topics, d->source);
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     char key[sizeof(MANIFEST_TYPES) + FINGERPRINT_PART_MAX];
     const char *types = NULL;
     int64_t wanted = 0, taken = 0;
@@ -223,10 +224,8 @@ static enum status check_former(const struct read_progress *progress,
 
     (void)stpcpy(stpcpy(key, MANIFEST_TYPES), progress->other_sources);
     if (status == STATUS_OK && wanted > 0 && !progress->other_key) {
-        status = state_table_open(&state, app->db, &app->settings->names, diag);
-        if (status == STATUS_OK)
-            status = manifest_read_entry(&state, d->name, key, &arena, &types,
-                                         diag);
+        status = manifest_read_entry(&state, d->name, key, &arena, &types,
+                                     diag);
     }
     if (status == STATUS_OK && types != NULL) {
         struct declaration was = *d;

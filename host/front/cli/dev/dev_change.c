@@ -20,11 +20,9 @@ enum status dev_change_open(struct dev_change *change, struct application *app,
     *change = (struct dev_change){.app = app, .screen = screen};
     change->list = script_declarations(app->script, &change->count);
     change->rebuilt = arena_alloc_zero(&change->arena, change->count + 1);
-    status = state_table_open(&change->state, app->db, &app->settings->names,
-                              diag);
-    if (status == STATUS_OK)
-        status = state_table_get(&change->state, DEV_STATE, "", "mode",
-                                 &change->arena, &mode, diag);
+    change->state = state_table_of(app->db, &app->settings->names);
+    status = state_table_get(&change->state, DEV_STATE, "", "mode",
+                             &change->arena, &mode, diag);
     change->first = mode == NULL;
     change->switched = mode != NULL && strcmp(mode, mode_of(change)) != 0;
     return status;

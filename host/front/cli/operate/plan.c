@@ -29,14 +29,22 @@ enum status cli_plan(struct cli *cli, struct diag *diag)
     struct op_call call;
     struct result r;
     bool deployable;
-    enum status status = cli_open(cli, APPLICATION_SCRIPTS, &app, diag);
+    const char *word = cli_value(cli, "role");
+    enum role role = ROLE_HOST;
+    enum status status;
 
+    if (word != NULL && !roles_find(word, &role))
+        return diag_set(diag, STATUS_USAGE,
+                        "--role must be host, reader or eraser, not '%s'",
+                        word);
+    status = cli_open(cli, APPLICATION_SCRIPTS, &app, diag);
     if (status != STATUS_OK)
         return status;
     plan = (struct plan){.app = &app,
                          .script = app.script,
                          .occasion = PLAN_PREVIEW,
-                         .user = cli_value(cli, "user")};
+                         .user = cli_value(cli, "user"),
+                         .role = role};
     status = application_reach(&app, APPLICATION_READ_ONLY, diag);
     if (status == STATUS_OK)
         status = plan_make(&plan, diag);

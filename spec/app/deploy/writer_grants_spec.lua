@@ -1,0 +1,37 @@
+-- A program that appends from SQL needs only the grants of the manual, and none on the host's other tables.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local folder = require "spec.support.folder"
+local process = require "spec.support.process"
+local restricted = require "spec.support.restricted"
+
+-- On MariaDB and MySQL, the routines run as their owner.
+dialect.only("postgres", function(database)
+  describe("a user with the manual's grants for moontide_append", function()
+    local app
+
+    after_each(function() app:close() end)
+
+    it("appends its own stream.Closed, but never to a closed stream", function()
+      app = application.new { database = database, handlers = { ["all.lua"] = [[
+        return require("moontide").aggregate "spec.thing" { closes = true, commands = { touch = function() end },
+          apply = { Named = function() end } }]] } }
+      app:append { { type = "Named" } }
+      app:ok("close", "spec.thing", "A-1")
+      local user = restricted.new(app, database)
+      user:grant("USAGE", "SCHEMA " .. app.db.schema)
+      local manual = assert(process.read_file(folder.source "docs/reference/databases/postgresql.md"))
+      app.db:execute((manual:match "The caller needs:%s*```sql(.-)```":gsub("TO shop", "TO " .. user.who)))
+
+      local function append(aggregate, event_type)
+        app.db:execute(("BEGIN; SET LOCAL ROLE %s; \z
+          SELECT moontide_append(NULL::event_store, '%s', 'A-1', 'any', '{%s}', '{1}'); COMMIT")
+          :format(user.who, aggregate, event_type))
+      end
+      append("video", "stream.Closed")
+      append("video", "stream.Opened")
+      assert.error_matches(function() append("spec.thing", "More") end, "is closed")
+      assert.equal(4, app:count())
+    end)
+  end)
+end)
