@@ -32,7 +32,7 @@ return function()
   local checked = app:moontide("check", "--json")
   local described = app:moontide "openapi"
   app:close()
-  if described.code == 0 then add_routes(lines, json.decode(described.out)) end -- since version 3
+  add_routes(lines, json.decode(described.out))
   for name, setting in pairs(json.decode(checked.out).configuration) do
     lines[#lines + 1] = name .. " = " .. json.encode(setting.value)
   end

@@ -36,7 +36,7 @@ dialect.servers(function(database)
     local app, calls = scenario.new(database, 3), CALLS[database.name]
     finally(function() app:close() end)
     assert(os.remove(app:file "handlers/shop.lua")) -- its source has no table here
-    scenario.configure(app, nil, true)
+    scenario.configure(app, nil)
     app:ok("run", "--until-idle")
 
     for topic, call in pairs { ["event-store"] = calls.append, ["event-capture"] = calls.emit } do

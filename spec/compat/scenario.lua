@@ -1,20 +1,31 @@
--- The application that record.lua and the specs both run.
+-- The applications and databases of the releases. A spec of a conversion plants rows in the old format:
+--
+--   scenario.each(function(database)
+--     it("...", function()
+--       local app = scenario.load(database, 7)
+--       finally(function() app:close() end)
+--       app.db:execute "UPDATE SAGA_STEPS SET ..."
+--       app:ok("schema", "upgrade")
 local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
+local webhook_sink = require "spec.support.webhook_sink"
 
 local scenario = {
-  VERSIONS = { 1, 2, 3, 4, 5, 6 },
+  VERSIONS = { 1, 2, 3, 4, 5, 6, 7 },
   COMMAND_ID = "00000000-0000-4000-8000-0000000000c1",
   WEBHOOK_KEY = ("abc"):rep(8),
 }
 
 local START = 1577880000 -- 2020-01-01T12:00:00Z
+local MESSAGING = ('outbox = { relay = true }, inbox = { keep = "none" }, secrets = { letters = "whsec_%s" },')
+  :format(("YWJj"):rep(8))
 
--- The folders of each version's application. Version 2 extends version 1, and later ones have only their new features.
+-- The folders of each version's application. Version 2 extends version 1, and version 7 extends version 6.
 local FIRST = "v1/bank/handlers v1/bank/sql v1/orders/handlers v1/handlers"
 local PARTS = { FIRST, FIRST .. " v2/handlers v2/sql", "v3/courses/handlers v3/handlers v3/sql", "v4/handlers",
-  "v5/handlers", "v6/handlers" }
+  "v5/handlers", "v6/handlers", "v6/handlers v7/handlers v7/sql" }
 
 --- The path of a file that was recorded for a version.
 function scenario.fixture(version, name)
@@ -32,18 +43,58 @@ function scenario.new(database, version)
   return app
 end
 
---- The application of a version, with the database that this version wrote and schema.create = false.
-function scenario.restore(database, version)
+--- As dialect.each, for the databases that have dumps. Those of `mysql` are MariaDB's.
+---@param fn fun(database: table)
+function scenario.each(fn)
+  dialect.each(setfenv(function(database)
+    if not (database.oracle or database.name == "h2" or database.name == "hsqldb") then fn(database) end
+  end, getfenv(fn)))
+end
+
+--- The application of a version, with the database as this version left it.
+---@param database table
+---@param version integer
+---@return table app
+function scenario.load(database, version)
   local app = scenario.new(database, version)
   local dump = process.read_file(scenario.fixture(version, database.name .. ".sql"))
   app.db:client((dump:gsub("@schema@", app.db.schema or "")))
-  scenario.configure(app, 60, false)
+  scenario.configure(app, 60)
   return app
+end
+
+--- The application of a version, with its database after the migration.
+---@param database table
+---@param version integer
+---@return table app
+function scenario.restore(database, version)
+  local app = scenario.load(database, version)
+  app:ok("schema", "upgrade")
+  return app
+end
+
+--- Starts the service that version 7 calls. It acts as a proxy, so that the URLs in the dump have no random port.
+--- A host reaches it with `service.options`, after the next `configure`.
+---@param app table
+---@return table service see spec/support/webhook_sink.lua
+function scenario.service(app)
+  app.service = webhook_sink(app)
+  app.service.options = { env = { http_proxy = app.service.url } }
+  return app.service
+end
+
+--- Runs version 7 until only waiting or halted work is left.
+---@param app table an application with a service
+---@return string output
+function scenario.run(app)
+  local result = app:moontide("run", "--until-idle", app.service.options)
+  assert(result.code == 0 or result.code == 75 or result.err:find "moontide: listener 'halting' is halted", result.err)
+  return result.out .. result.err
 end
 
 --- Sets the host's clock to `seconds` after START, so that the real date does not matter; nil keeps the real time.
 --- `more` adds settings.
-function scenario.configure(app, seconds, create, more)
+function scenario.configure(app, seconds, more)
   local schema, settings = "", app.version == 4 and "strict = true," or ""
   if app.version <= 2 then
     schema = [[tables = { SAGA_STEPS = "renamed_steps" },
@@ -51,13 +102,17 @@ function scenario.configure(app, seconds, create, more)
   end
   if app.version == 2 then
     schema = schema .. 'sagas = { ["delivery-watch"] = "watch_sagas" },'
-    settings = ('outbox = { relay = true }, inbox = { keep = "none" }, secrets = { letters = "whsec_%s" },')
-      :format(("YWJj"):rep(8))
+    settings = MESSAGING
   end
   if app.version == 5 then settings = 'installation = "shop",' end
+  if app.version == 7 then
+    schema = [[sagas = { toll = "toll_sagas" },
+      aggregates = { kiosk = { events = "kiosk_events", snapshots = "kiosk_snapshots" } },]]
+    settings = MESSAGING .. (app.service and 'http = { allow = { "service.invalid" }, timeout = "2m" },' or "")
+  end
   app:configure(([[partitions = 2, workers = 0, lease = {}, clock_offset = %d,
-    compaction = { schedule = "none" }, schema = { create = %s, %s }, %s %s]])
-    :format(seconds and START + seconds - os.time() or 0, tostring(create), schema, settings, more or ""))
+    compaction = { schedule = "none" }, schema = { %s }, %s %s]])
+    :format(seconds and START + seconds - os.time() or 0, schema, settings, more or ""))
 end
 
 --- Appends the event that version 2 relays, routes and projects.

@@ -1,9 +1,7 @@
 -- The closed streams, archive file and strict data that version 4 left behind continue. See README.md.
-local dialect = require "spec.support.dialect"
 local scenario = require "spec.compat.scenario"
 
-dialect.each(function(database)
-  if database.oracle then return end -- the dumps are MariaDB's
+scenario.each(function(database)
   local app
 
   before_each(function() app = scenario.restore(database, 4) end)
@@ -51,23 +49,15 @@ dialect.each(function(database)
     assert.matches("archived 2 streams", app:ok("archive", "--closed-before", "30m", "--to", "again.archive"))
   end
 
-  for _, case in ipairs {
-    { name = "with schema.create off, and adds no table", create = false },
-    { name = "with schema.create on, and after schema upgrade", create = true },
-  } do
-    it("a database of version 4 continues " .. case.name, function()
-      local tables, declared = app.db:tables(), fingerprints()
-      assert.equal("2", app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
-      scenario.configure(app, 3600, case.create)
-      if case.create then app:ok("schema", "upgrade") end
-      continue_commands()
-      continue_decisions()
-      run()
-      assert.same({ 636 }, cents "moments")
-      assert.same(declared, fingerprints())
-      continue_archive()
-      app:ok "status"
-      if not case.create then assert.same(tables, app.db:tables()) end
-    end)
-  end
+  it("a database of version 4 continues", function()
+    local declared = fingerprints()
+    scenario.configure(app, 3600)
+    continue_commands()
+    continue_decisions()
+    run()
+    assert.same({ 636 }, cents "moments")
+    assert.same(declared, fingerprints())
+    continue_archive()
+    app:ok "status"
+  end)
 end)

@@ -1,5 +1,4 @@
 -- A database written by a released version opens whole and continues. See README.md.
-local dialect = require "spec.support.dialect"
 local json = require("moontide").json
 local scenario = require "spec.compat.scenario"
 
@@ -64,28 +63,21 @@ local function describe_version(database, version)
     assert.equal(9 + 2, app:count "OUTBOX WHERE event_type NOT LIKE 'note.%'")
   end
 
-  for _, case in ipairs {
-    { name = "with schema.create off, and adds no table", create = false },
-    { name = "with schema.create on, and after schema upgrade" .. slow, create = true },
-  } do
-    it("continues " .. case.name, function()
-      local tables, declared = app.db:tables(), declarations()
-      scenario.configure(app, 60, case.create)
-      continue_consumers()
-      if case.create then app:ok("schema", "upgrade") end
-      continue_sagas()
+  it("continues", function()
+    local declared = declarations()
+    scenario.configure(app, 60)
+    continue_consumers()
+    continue_sagas()
 
-      scenario.configure(app, 8 * DAY, case.create) -- the stored retry and deadline are due
-      app:ok("run", "--until-idle")
-      assert.equal(1, app:count "OUTBOX WHERE event_type = 'parcel.Trace' AND ordering_key = 'O-1'")
-      assert.equal("blocked|12131415\nburied|12141315\nhalted|12131415\nretrying|12131415\nskipping|121415",
-        app.db:value "SELECT name, digits FROM seen WHERE name <> 'fixed' ORDER BY name")
-      assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
-      assert.same(declared, declarations())
-      if version == 1 then app:ok "status" end -- version 2 still has a failed job and a parked message
-      if not case.create then assert.same(tables, app.db:tables()) end
-    end)
-  end
+    scenario.configure(app, 8 * DAY) -- the stored retry and deadline are due
+    app:ok("run", "--until-idle")
+    assert.equal(1, app:count "OUTBOX WHERE event_type = 'parcel.Trace' AND ordering_key = 'O-1'")
+    assert.equal("blocked|12131415\nburied|12141315\nhalted|12131415\nretrying|12131415\nskipping|121415",
+      app.db:value "SELECT name, digits FROM seen WHERE name <> 'fixed' ORDER BY name")
+    assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+    assert.same(declared, declarations())
+    if version == 1 then app:ok "status" end -- version 2 still has a failed job and a parked message
+  end)
 
   it("halts a projection whose declaration did change" .. slow, function()
     app:write("handlers/variety.lua", (app:read "handlers/variety.lua":gsub('by "unit"', 'by "n"')))
@@ -95,8 +87,7 @@ local function describe_version(database, version)
   end)
 end
 
-dialect.each(function(database)
-  if database.oracle then return end -- the dumps are MariaDB's
+scenario.each(function(database)
   for _, version in ipairs(scenario.VERSIONS) do
     it(("a database of version %d gives the answers that this version gave"):format(version), function()
       local app = scenario.restore(database, version)

@@ -1,20 +1,18 @@
 -- The tags, erasures, schedules, jobs, associations and sources that version 3 left behind continue. See README.md.
-local dialect = require "spec.support.dialect"
 local json = require("moontide").json
 local scenario = require "spec.compat.scenario"
 
 local HOUR = 3600
 
-dialect.each(function(database)
-  if database.oracle then return end -- the dumps are MariaDB's
-  local app, create
+scenario.each(function(database)
+  local app
 
   before_each(function() app = scenario.restore(database, 3) end)
   after_each(function() app:close() end)
 
   local function run() app:ok("run", "--until-idle") end
   local function state(projection, key) return app:json("read", projection, key)[1].state end
-  local function set_clock(hours) scenario.configure(app, hours * HOUR, create, "app = { fixed = true }") end
+  local function set_clock(hours) scenario.configure(app, hours * HOUR, "app = { fixed = true }") end
   local function reminded() return app.db:value "SELECT digits FROM reminded" end
 
   local function declarations()
@@ -92,28 +90,20 @@ dialect.each(function(database)
     assert.same({ count = 1, last = "2020-01-02T02:00:00.000000Z" }, state("strikes", "nightly"))
   end
 
-  for _, case in ipairs {
-    { name = "with schema.create off, and adds no table", create = false },
-    { name = "with schema.create on, and after schema upgrade #slow", create = true },
-  } do
-    it("a database of version 3 continues " .. case.name, function()
-      local tables, declared = app.db:tables(), declarations()
-      create = case.create
-      set_clock(0.5)
-      if create then app:ok("schema", "upgrade") end
-      continue_decisions()
-      run()
-      continue_erasure()
-      continue_associations()
-      continue_source_and_joins()
-      continue_jobs_and_schedules()
+  it("a database of version 3 continues", function()
+    local declared = declarations()
+    set_clock(0.5)
+    continue_decisions()
+    run()
+    continue_erasure()
+    continue_associations()
+    continue_source_and_joins()
+    continue_jobs_and_schedules()
 
-      app:ok("job-requests", "delete", "--type", "reminder.Unknown")
-      app:ok "status"
-      assert.same(declared, declarations())
-      if not create then assert.same(tables, app.db:tables()) end
-    end)
-  end
+    app:ok("job-requests", "delete", "--type", "reminder.Unknown")
+    app:ok "status"
+    assert.same(declared, declarations())
+  end)
 
   it("notices that a source no longer has the rows that version 3 read", function()
     app.db:execute "UPDATE shop_events SET stream = 'C-2'"

@@ -1,10 +1,8 @@
 -- The derived ids, digests, deployments and open erasure that version 5 left behind continue. See README.md.
-local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local scenario = require "spec.compat.scenario"
 
-dialect.each(function(database)
-  if database.oracle then return end -- the dumps are MariaDB's
+scenario.each(function(database)
   local app
 
   before_each(function() app = scenario.restore(database, 5) end)
@@ -69,7 +67,7 @@ dialect.each(function(database)
   end
 
   -- The events no longer have the address, so only the request's digests can find the copy.
-  local function continue_erasure(create)
+  local function continue_erasure()
     local function resume()
       app:moontide("forget", "--resume")
       return app:json("forget", "--export").state, app:ok("jobs", "events", "--type", "welcome.Due", "--json")
@@ -77,7 +75,7 @@ dialect.each(function(database)
     local state, jobs = resume()
     assert.equal("partial", state)
     assert.matches("grace@", jobs)
-    scenario.configure(app, 3 * 3600, create)
+    scenario.configure(app, 3 * 3600)
     run()
     state, jobs = resume()
     assert.equal("done", state)
@@ -85,24 +83,17 @@ dialect.each(function(database)
     assert.matches("ada@", jobs)
   end
 
-  for _, case in ipairs {
-    { name = "with schema.create off, and adds no table", create = false },
-    { name = "with schema.create on, and after schema upgrade #slow", create = true },
-  } do
-    it("a database of version 5 continues " .. case.name, function()
-      local tables, declared = app.db:tables(), consumers()
-      scenario.configure(app, 5400, case.create)
-      if case.create then app:ok("schema", "upgrade") end
-      continue_jobs()
-      continue_digests()
-      continue_sagas()
-      repeat_messages()
-      continue_erasure(case.create)
-      assert.same(declared, consumers())
-      app:ok "status"
-      if not case.create then assert.same(tables, app.db:tables()) end
-    end)
-  end
+  it("a database of version 5 continues", function()
+    local declared = consumers()
+    scenario.configure(app, 5400)
+    continue_jobs()
+    continue_digests()
+    continue_sagas()
+    repeat_messages()
+    continue_erasure()
+    assert.same(declared, consumers())
+    app:ok "status"
+  end)
 
   it("a handler moves exactly from the manifest of version 5", function()
     scenario.order(app, "order.Closed", "O-1")

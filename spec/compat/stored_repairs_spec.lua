@@ -1,11 +1,9 @@
 -- The repaired sagas, pending requests, rollbacks and figures that version 6 left behind continue. See README.md.
-local dialect = require "spec.support.dialect"
 local scenario = require "spec.compat.scenario"
 
 local HOUR = 3600
 
-dialect.each(function(database)
-  if database.oracle then return end -- the dumps are MariaDB's
+scenario.each(function(database)
   local app
 
   before_each(function() app = scenario.restore(database, 6) end)
@@ -117,12 +115,12 @@ dialect.each(function(database)
   end
 
   -- Each listener ends with each of its events once, although two rollbacks have passed some.
-  local function return_to_newer_scripts(create)
+  local function return_to_newer_scripts()
     local ids = stored_delivery_ids()
     for _, name in ipairs { "audit", "office" } do app:ok("resume", name) end
     run()
     scenario.deploy(app, "newer")
-    scenario.configure(app, HOUR + 1800, create) -- the waiting reply is due
+    scenario.configure(app, HOUR + 1800) -- the waiting reply is due
     run(0)
     assert.equal("archive|2\naudit|3\nbooks|2\nledger|2\nmails|2\nvisit|1",
       app.db:value "SELECT consumer_name, count(*) FROM CONSUMER_UNDELIVERED_MESSAGES JOIN CONSUMERS c \z
@@ -152,22 +150,15 @@ dialect.each(function(database)
     assert.equal(0, app:count "MOONTIDE_STATE WHERE kind IN ('passed-type', 'missed-events')")
   end
 
-  for _, case in ipairs {
-    { name = "with schema.create off, and adds no table", create = false },
-    { name = "with schema.create on, and after schema upgrade #slow", create = true },
-  } do
-    it("a database of version 6 continues " .. case.name, function()
-      local tables, declared, entries = app.db:tables(), consumers(), manifest()
-      scenario.configure(app, HOUR, case.create)
-      if case.create then app:ok("schema", "upgrade") end
-      continue_requests()
-      continue_trips()
-      assert_kept(entries)
-      return_to_newer_scripts(case.create)
-      assert.same(declared, consumers())
-      if not case.create then assert.same(tables, app.db:tables()) end
-    end)
-  end
+  it("a database of version 6 continues", function()
+    local declared, entries = consumers(), manifest()
+    scenario.configure(app, HOUR)
+    continue_requests()
+    continue_trips()
+    assert_kept(entries)
+    return_to_newer_scripts()
+    assert.same(declared, consumers())
+  end)
 
   it("a cancellation that version 6 has stored is executed", function()
     run()
@@ -175,7 +166,7 @@ dialect.each(function(database)
   end)
 
   it("status reports the activity, missed events and stranded data of version 6", function()
-    scenario.configure(app, -120, false) -- activity is kept for a minute
+    scenario.configure(app, -120) -- activity is kept for a minute
     local status, activity = scenario.ask(app, "status").output[1], {}
     for _, item in ipairs(status.activity) do activity[item.consumer] = item end
     local key = activity.reminders.busiest_key

@@ -1,4 +1,0 @@
-return {
-  database = env("DATABASE_URL", "sqlite:courses.db"),
-  outbox = { relay = true },
-}
