@@ -4,7 +4,7 @@ local interface = require "spec.compat.interface"
 local scenario = require "spec.compat.scenario"
 
 local VERSION = scenario.VERSIONS[#scenario.VERSIONS]
-local SPECS = { bank = 22, orders = 16, delivery = 4, courses = 4, checkout = 4 } -- by example
+local SPECS = { bank = 22, orders = 16, delivery = 4, courses = 4, checkout = 5 } -- by example
 
 describe("a program of the last release", function()
   for name, count in pairs(SPECS) do
