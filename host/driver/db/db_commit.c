@@ -12,6 +12,8 @@ enum status db_commit(struct db *db, int64_t *failed_tag, struct diag *diag)
     if (status == STATUS_OK && !db->in_transaction)
         status = db_core_outside("commit", diag);
     if (status == STATUS_OK)
+        status = db_guard_settle(db, diag);
+    if (status == STATUS_OK)
         status = db_core_send(db, DB_END_COMMIT, diag);
     if (failed_tag != NULL)
         *failed_tag = db->failed_tag;
@@ -60,7 +62,8 @@ static bool may_leave(const struct db *db)
     for (size_t i = 0; i < db->queue.count; i++)
         if (db->queue.items[i].reader.fn != NULL)
             return false;
-    return db->driver->leaves != NULL && db->driver->leaves(db->session);
+    return db->guard.judge == NULL && db->driver->leaves != NULL &&
+           db->driver->leaves(db->session);
 }
 
 static enum status queue_text(struct db *db, const char *text,

@@ -22,6 +22,11 @@ static enum status say_lost(const struct db *db, struct diag *diag)
 
 enum status db_core_ready(struct db *db, struct diag *diag)
 {
+    if (db->guard.failed) {
+        if (diag != NULL)
+            *diag = db->guard.failure;
+        return db->guard.failure.status;
+    }
     if (db->lost)
         return say_lost(db, diag);
     if (db->doomed) {

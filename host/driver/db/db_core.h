@@ -7,6 +7,7 @@
 #define HOST_DRIVER_DB_DB_CORE_H
 
 #include "base/buffer.h"
+#include "driver/db/db_guard.h"
 #include "driver/db/db_meter.h"
 #include "driver/db/db_patience.h"
 #include "driver/db/ddl_wait.h"
@@ -72,6 +73,13 @@ struct db {
     bool unread;  /* no row of the latest query was read yet */
     enum meter_item before_reading;
 
+    struct {
+        enum sql_statement query;
+        db_guard_fn judge; /* NULL unless an answer is missing */
+        bool failed;
+        struct diag failure;
+    } guard; /* driver/db/db_guard.c */
+
     struct traits_entry *traits; /* driver/db/traits.c */
     struct ddl_wait ddl_wait;
     struct db_patience patience;
@@ -88,8 +96,8 @@ enum status db_core_driver(const char *url, const struct db_driver **driver,
 /** Returns `diag`, or an internal one if it is NULL, so that a failure's
  * message can always be kept. */
 struct diag *db_core_diag(struct db *db, struct diag *diag);
-/** Checks that a call may proceed. Returns OK, LOST or the transaction's sticky
- * failure. */
+/** Checks that a call may proceed. Returns OK, LOST, or the sticky failure of
+ * the guard or the transaction. */
 enum status db_core_ready(struct db *db, struct diag *diag) MUST_CHECK;
 /** Like db_core_ready, but first waits for a pending commit. */
 enum status db_core_clear(struct db *db, struct diag *diag) MUST_CHECK;

@@ -8,6 +8,7 @@
 #include "engine/partition/lease_list.h"
 #include "engine/partition/rendezvous.h"
 #include "sql_statements.h"
+#include "store/schema/schema_guard.h"
 
 #include <stdio.h>
 
@@ -321,7 +322,9 @@ enum status coordinator_poll(struct coordinator *k, bool *acts,
         return status;
     if (!mine) {
         /* This instance was presumed dead, so join again. It keeps its leases
-         * until another instance takes them. */
+         * until another instance takes them. A migration may have run
+         * meanwhile. */
+        schema_guard(k->db);
         k->short_polls = 0;
         return coordinator_join(k, diag);
     }

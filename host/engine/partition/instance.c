@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "sql_statements.h"
 #include "store/schema/schema.h"
+#include "store/schema/schema_guard.h"
 
 #include <unistd.h>
 
@@ -49,11 +50,13 @@ enum status instance_refresh(struct db *db, const char *const *ids,
     enum status status = db_begin(db, diag);
 
     *refreshed = 0;
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
+        schema_guard(db);
         status = db_execute(
             db,
             SQL(INSTANCE_REFRESH, db_texts(texts, count), db_integer(lives_us)),
             refreshed, diag);
+    }
     status = db_end(db, status, diag);
     mem_free(texts);
     return status;

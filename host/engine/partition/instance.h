@@ -20,7 +20,8 @@ enum status instance_write(struct db *db, const char *id, int64_t lives_us,
 
 /** Sends the heartbeat of `count` instances as one statement, in its own
  * transaction. *refreshed is the number of instances that had a row. An
- * instance without a row must write it again. */
+ * instance without a row must write it again. REFUSED if a migration has
+ * excluded this program (store/schema/schema_guard.h). */
 enum status instance_refresh(struct db *db, const char *const *ids,
                              size_t count, int64_t lives_us, int64_t *refreshed,
                              struct diag *diag) MUST_CHECK;

@@ -4,10 +4,12 @@
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "base/system.h"
+#include "driver/db/db_guard.h"
 #include "driver/db/db_long_read.h"
 #include "driver/db/db_yield.h"
 #include "engine/core/attempt_slot.h"
 #include "front/http/log_gate.h"
+#include "store/schema/schema_guard.h"
 
 #include <pthread.h>
 #include <sys/eventfd.h>
@@ -268,6 +270,22 @@ static bool run_unchecked(struct admin_session *session,
     return true;
 }
 
+static void run_change(const struct op_context *context,
+                       struct admin_request **batch, size_t count)
+{
+    struct db *db = context->app->db;
+
+    schema_guard(db);
+    batch[0]->task->run(context, batch, count);
+    db_rollback(db); /* drops the guard if the task has sent nothing */
+    for (size_t i = 0; db_guard_failure(db) != NULL && i < count; i++) {
+        withdraw_answer(batch[i]);
+        admin_problem_as(batch[i], PROBLEM_STOPPING,
+                         "a newer release has migrated the database, so the "
+                         "host is stopping");
+    }
+}
+
 static void run_batch(struct thread *thread, struct admin_request **batch,
                       size_t count)
 {
@@ -304,6 +322,8 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
         db_yield(session->app.db, DB_WAIT_YIELD);
     if (task->lane == ADMIN_LANE_QUERY)
         run_query(thread->pool, &context, batch[0]);
+    else if (is_write(task) || task->lane == ADMIN_LANE_OPERATE)
+        run_change(&context, batch, count);
     else
         task->run(&context, batch, count);
     if (is_write(task))

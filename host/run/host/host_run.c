@@ -3,6 +3,7 @@
 #include "run/host/host_deadlines.h"
 #include "run/host/host_indexes.h"
 #include "run/host/host_parts.h"
+#include "store/schema/schema_guard.h"
 #include "store/topic/notify.h"
 
 /* A run until idle gives up after this many consecutive conflicts or lost
@@ -71,6 +72,8 @@ static enum status recover(struct host *host, enum status status,
 {
     struct application *app = host->app;
 
+    if (schema_guard_refused(diag)) /* found by a reconnection */
+        return diag->status = STATUS_REFUSED;
     if (!is_error(host, status)) {
         log_write(&app->log, LOG_DEBUG, NULL, "%s; running it again",
                   diag->message);

@@ -11,6 +11,7 @@
 #include "run/upkeep/mark_keeper.h"
 #include "run/upkeep/wake.h"
 #include "run/upkeep/wal_growth_watch.h"
+#include "store/schema/schema_guard.h"
 #include "store/topic/notify.h"
 
 #include <errno.h>
@@ -52,7 +53,8 @@ struct maintenance {
     unsigned moved; /* marks that advanced; the loop is not yet notified */
     bool ended;
 
-    /* Used only by the thread. */
+    /* Used only by the thread, until it has ended. */
+    struct diag refusal; /* OK, unless the schema excludes this program */
     struct application app;
     struct wake *hearing; /* notifications of appended events */
     bool connected;
@@ -159,8 +161,10 @@ void maintenance_stop(struct maintenance *maintenance)
 static void on_closed(uv_handle_t *handle)
 {
     struct maintenance *maintenance = handle->data;
+    const struct diag *refusal = &maintenance->refusal;
 
-    maintenance->events.ended(maintenance->events.arg);
+    maintenance->events.ended(maintenance->events.arg,
+                              refusal->status != STATUS_OK ? refusal : NULL);
 }
 
 static void on_wake(uv_async_t *wake)
@@ -240,7 +244,7 @@ static enum status beat(struct maintenance *maintenance, struct diag *diag)
     char(*copy)[UUID_TEXT_LEN + 1];
     size_t count;
     int64_t began = clock_monotonic();
-    enum status status = STATUS_OK;
+    enum status status;
 
     pthread_mutex_lock(&maintenance->mutex);
     count = maintenance->nkept_alive;
@@ -254,10 +258,10 @@ static enum status beat(struct maintenance *maintenance, struct diag *diag)
     ids = mem_alloc(count * sizeof(*ids) + 1);
     for (size_t i = 0; i < count; i++)
         ids[i] = copy[i];
-    if (count > 0)
-        status = instance_refresh(maintenance->app.db, ids, count,
-                                  maintenance->settings->lease_duration_us,
-                                  &refreshed, diag);
+    /* Even without live workers, a heartbeat checks the schema. */
+    status = instance_refresh(maintenance->app.db, ids, count,
+                              maintenance->settings->lease_duration_us,
+                              &refreshed, diag);
     mem_free(ids);
     mem_free(copy);
     if (status != STATUS_OK)
@@ -469,19 +473,11 @@ static bool wait_for_work(struct maintenance *maintenance)
     }
 }
 
-static void run(void *arg)
+/* Tries only once, so that an outage cannot delay the shutdown. */
+static void leave(struct maintenance *maintenance)
 {
-    struct maintenance *maintenance = arg;
     struct diag diag;
 
-    while (wait_for_work(maintenance)) {
-        if (work(maintenance, &diag) != STATUS_OK)
-            note_error(maintenance, &diag);
-        else
-            note_success(maintenance);
-        log_report(&maintenance->app.log, false);
-    }
-    /* try only once, so that an outage cannot delay the shutdown */
     if (connect_once(maintenance, &diag) == STATUS_OK &&
         record_exits(maintenance, &diag) != STATUS_OK)
         log_write(&maintenance->app.log, LOG_WARN, NULL,
@@ -497,6 +493,27 @@ static void run(void *arg)
     if (maintenance->connected)
         (void)!high_water_mark_leave(maintenance->app.db, maintenance->id,
                                      NULL);
+}
+
+static void run(void *arg)
+{
+    struct maintenance *maintenance = arg;
+    struct diag diag;
+
+    while (wait_for_work(maintenance)) {
+        if (work(maintenance, &diag) == STATUS_OK) {
+            note_success(maintenance);
+        } else if (schema_guard_refused(&diag)) {
+            maintenance->refusal = diag;
+            maintenance->refusal.status = STATUS_REFUSED;
+            break;
+        } else {
+            note_error(maintenance, &diag);
+        }
+        log_report(&maintenance->app.log, false);
+    }
+    if (maintenance->refusal.status == STATUS_OK)
+        leave(maintenance);
     cleanup_forget(&maintenance->cleanup);
     wake_close(maintenance->hearing);
     compactor_free(&maintenance->compactor);

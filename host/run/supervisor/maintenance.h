@@ -26,9 +26,10 @@ struct maintenance_events {
     void (*moved)(void *arg, unsigned marks);
     /**
      * The thread has ended and its handle is closed; maintenance_close is
-     * allowed.
+     * allowed. With a `refusal`, it has ended by itself, because the schema
+     * excludes this program.
      */
-    void (*ended)(void *arg);
+    void (*ended)(void *arg, NULLABLE const struct diag *refusal);
     void *arg;
 };
 

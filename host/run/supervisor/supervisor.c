@@ -63,12 +63,20 @@ static void end_when_alone(struct supervisor *supervisor)
         maintenance_stop(supervisor->maintenance);
 }
 
-static void on_maintenance_ended(void *arg)
+/* After a refusal, the workers must not even finish their batches. */
+static void on_maintenance_ended(void *arg, const struct diag *refusal)
 {
     struct supervisor *supervisor = arg;
+    const bool was_stopping = supervisor->stopping;
 
     supervisor->maintenance_ended = true;
-    end_when_alone(supervisor);
+    if (refusal != NULL) {
+        supervisor_stop(supervisor, refusal);
+        for (int i = 0; i < supervisor->nworkers; i++)
+            worker_process_kill(&supervisor->workers[i], NULL);
+    }
+    if (was_stopping)
+        end_when_alone(supervisor);
 }
 
 /* Fails the run if workers were killed after stop_timeout. This error replaces

@@ -4,9 +4,8 @@
 #include "sql_statements.h"
 #include "store/schema/counters.h"
 #include "store/schema/fill.h"
+#include "store/schema/schema_guard.h"
 #include "store/schema/seed.h"
-
-#include <inttypes.h>
 
 static bool has_table(const struct inspection *found, const char *name)
 {
@@ -32,6 +31,24 @@ static enum status take_version(void *arg, struct db_rows *row,
     found->version = db_get_int64(row, 0);
     found->older = !db_is_null(row, 1);
     return STATUS_OK;
+}
+
+/* A host that may stay also reconnects, and replaces its workers. The steps of
+ * a later migration are not this program's to continue. */
+static enum status accept_newer(struct db *db, const struct names *names,
+                                struct inspection *found, struct diag *diag)
+{
+    int64_t oldest = found->version;
+    bool exists;
+    enum status status = STATUS_OK;
+
+    if (columns_has(&found->columns, names->table[TABLE_SCHEMA_VERSION],
+                    "oldest_program"))
+        status = fill_query(db, names, SQL_SCHEMA_OLDEST_PROGRAM, &oldest,
+                            &exists, diag);
+    found->version = SCHEMA_VERSION;
+    found->older = false;
+    return status == STATUS_OK ? schema_guard_check(oldest, diag) : status;
 }
 
 /* The version is checked first, because a newer schema may differ in any
@@ -70,13 +87,9 @@ static enum status find_version(struct db *db,
             diag, STATUS_REFUSED,
             "%s is an unfinished copy: run `moontide copy` on its source again",
             db_url_shown(db));
-    if (found->version > SCHEMA_VERSION)
-        return diag_set(diag, STATUS_REFUSED,
-                        "the schema of this database has version %" PRId64
-                        " (table %s) and this program supports %d: it belongs "
-                        "to a newer moontide; upgrade this program",
-                        found->version, table, SCHEMA_VERSION);
-    return STATUS_OK;
+    return found->version > SCHEMA_VERSION
+               ? accept_newer(db, names, found, diag)
+               : STATUS_OK;
 }
 
 static enum status find_partitions(struct db *db,

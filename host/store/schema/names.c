@@ -329,6 +329,24 @@ enum status names_set(struct names *names, const char *table, const char *value,
     return unknown_table(table, diag);
 }
 
+/* Builds the whole list, because a growing array may have moved its names. */
+static void list_guarded(struct names *names)
+{
+    size_t count = 0;
+
+    mem_free(names->guarded);
+    names->guarded = mem_alloc((names_tables(names) + 1) *
+                               sizeof(*names->guarded));
+    for (size_t i = 0; i < names_tables(names); i++) {
+        enum table_id like;
+        const char *name = names_table(names, i, &like);
+
+        if (name != NULL)
+            names->guarded[count++] = (struct catalog_name){
+                names_placeholder(like), name};
+    }
+}
+
 enum status names_aggregate(struct names *names, const char *aggregate_type,
                             const char *events, const char *snapshots,
                             struct diag *diag)
@@ -356,6 +374,7 @@ enum status names_aggregate(struct names *names, const char *aggregate_type,
     if (snapshots != NULL)
         memcpy(own->snapshots, snapshots, strlen(snapshots) + 1);
     names->naggregates++;
+    list_guarded(names);
     return STATUS_OK;
 }
 
@@ -370,16 +389,7 @@ enum status names_saga(struct names *names, const char *saga_type,
     own = &names->sagas[names->nsagas++];
     own->saga_type = mem_copy_text(saga_type, strlen(saga_type));
     memcpy(own->name, table, strlen(table) + 1);
-
-    /* Rebuild the list, because growing `sagas` may have moved the earlier
-     * names. */
-    mem_free(names->guarded);
-    names->guarded = mem_alloc(sizeof(names->fill) +
-                               names->nsagas * sizeof(*names->guarded));
-    memcpy(names->guarded, names->fill, sizeof(names->fill));
-    for (size_t i = 0; i < names->nsagas; i++)
-        names->guarded[TABLE_COUNT + i] = (struct catalog_name){
-            names_placeholder(TABLE_SAGA_INSTANCES), names->sagas[i].name};
+    list_guarded(names);
     return STATUS_OK;
 }
 

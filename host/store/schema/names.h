@@ -155,7 +155,7 @@ struct names { /* never moved or copied: `fill` points into `table` */
     size_t nsagas;
     /* The same names as catalog placeholders, NULL-terminated. */
     struct catalog_name fill[TABLE_COUNT + 1];
-    struct catalog_name *guarded; /* `fill` and the sagas' tables, if any */
+    struct catalog_name *guarded; /* `fill` and the own tables, if any */
 };
 
 /** Default names without a prefix. */
@@ -185,9 +185,7 @@ enum status names_saga(struct names *names, const char *saga_type,
 /** The saga type's own instance table, or the shared one. */
 const char *names_saga_table(const struct names *names, const char *saga_type);
 
-/** The tables that scripts may not write, NULL-terminated. An aggregate's own
- * tables are not included, because scripts written for version 0.1.0 may write
- * them. */
+/** The tables that scripts may not write, NULL-terminated. */
 const struct catalog_name *names_guarded(const struct names *names);
 
 /** CONFIG if two tables have the same name. */

@@ -179,8 +179,8 @@ dialect.each(function(database)
   describe("a schema", function()
     it("newer than the program stops every subcommand and is not touched", function()
       app:append { {} }
-      app.db:execute "UPDATE MOONTIDE_SCHEMA SET version = 99"
-      every_verb_fails(3, "version 99", "newer moontide")
+      app.db:execute "UPDATE MOONTIDE_SCHEMA SET version = 99, oldest_program = 99"
+      every_verb_fails(3, "version 99", "newer release")
       app:fails(3, "schema", "upgrade")
       assert.equal("99", app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
       assert.equal(1, app:count())

@@ -459,7 +459,7 @@ static void newer_schema_is_refused_by_everything(void **state)
     struct buffer report = BUFFER_EMPTY;
 
     prepare(f);
-    run(f, "UPDATE MOONTIDE_SCHEMA SET version = 1000;"
+    run(f, "UPDATE MOONTIDE_SCHEMA SET version = 1000, oldest_program = 1000;"
            "DROP TABLE SAGA_STEPS");
     assert_int_equal(schema_prepare(f->temp.db, &f->options, &f->diag),
                      STATUS_REFUSED);

@@ -1,0 +1,48 @@
+#include "driver/db/db_guard.h"
+
+#include "driver/db/db_core.h"
+#include "driver/db/db_queue_query.h"
+
+static enum status take_answer(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    struct db *db = arg;
+
+    (void)diag;
+    if (db->guard.judge != NULL)
+        db->guard.failed = db->guard.judge(row, &db->guard.failure) !=
+                           STATUS_OK;
+    db->guard.judge = NULL;
+    return STATUS_OK;
+}
+
+static enum status ask(struct db *db, struct diag *diag)
+{
+    return db_queue_query(db, (struct db_statement){.name = db->guard.query},
+                          take_answer, db, -1, diag);
+}
+
+void db_guard(struct db *db, enum sql_statement query, db_guard_fn judge)
+{
+    db->guard.query = query;
+    db->guard.judge = judge;
+    (void)!ask(db, NULL);
+}
+
+const struct diag *db_guard_failure(const struct db *db)
+{
+    return db->guard.failed ? &db->guard.failure : NULL;
+}
+
+enum status db_guard_settle(struct db *db, struct diag *diag)
+{
+    enum status status;
+
+    if (db->guard.judge == NULL)
+        return STATUS_OK;
+    /* A rollback may have dropped the queued query. */
+    status = ask(db, diag);
+    if (status == STATUS_OK)
+        status = db_flush(db, NULL, diag);
+    return status == STATUS_OK ? db_core_ready(db, diag) : status;
+}
