@@ -358,8 +358,11 @@ const struct cli_subcommand cli_subcommands[] = {
      .doc = "print the DDL or upgrade the database schema",
      .details =
          "The default action is `print`. `names` prints the values of "
-         "the placeholders in --raw output. `upgrade` creates missing "
-         "objects and lists them; it drops nothing. `repair-counters` raises "
+         "the placeholders in --raw output. With schema.create = false and "
+         "a database of an earlier release, `print` gives only the missing "
+         "DDL. "
+         "`upgrade` migrates such a database, and creates missing objects. "
+         "`repair-counters` raises "
          "the counters of positions that are behind their tables.",
      .options = schema_options,
      .max_args = 1,

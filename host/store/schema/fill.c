@@ -271,12 +271,22 @@ enum status fill_query(struct db *db, const struct names *names,
     return status;
 }
 
-bool fill_creates(struct text raw, enum table_id id)
+static bool creates(struct text raw, enum table_id id)
 {
     char part[TABLE_NAME_MAX + 32];
 
     snprintf(part, sizeof(part), "IF NOT EXISTS ${%s}", names_placeholder(id));
     return contains(raw, part);
+}
+
+table_bits fill_created(struct text raw)
+{
+    table_bits tables = 0;
+
+    for (enum table_id id = 0; id < TABLE_COUNT; id++)
+        if (creates(raw, id))
+            tables |= TABLE_BIT(id);
+    return tables;
 }
 
 const char *fill_script_of(const char *dialect, enum table_id id)
@@ -285,7 +295,7 @@ const char *fill_script_of(const char *dialect, enum table_id id)
     const struct catalog_script *scripts = catalog_scripts(dialect, &count);
 
     for (size_t i = 0; i < count; i++)
-        if (fill_creates(scripts[i].text, id))
+        if (creates(scripts[i].text, id))
             return scripts[i].name;
     return NULL;
 }

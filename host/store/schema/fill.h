@@ -72,8 +72,8 @@ enum status fill_query(struct db *db, const struct names *names,
                        enum sql_statement statement, int64_t *value,
                        bool *found, struct diag *diag) MUST_CHECK;
 
-/** Whether this script creates the table. */
-bool fill_creates(struct text raw, enum table_id id);
+/** TABLE_BIT of each table that this script creates. */
+table_bits fill_created(struct text raw);
 
 /** The name of the script that creates a table; NULL when there is none. */
 const char *fill_script_of(const char *dialect, enum table_id id);

@@ -68,11 +68,8 @@ static enum status is_missing(struct db *db, const struct names *names,
 /* A script without a table has routines, which name every event table. */
 static table_bits tables_of(struct text script)
 {
-    table_bits creates = 0;
+    const table_bits creates = fill_created(script);
 
-    for (int id = 0; id < TABLE_COUNT; id++)
-        if (fill_creates(script, (enum table_id)id))
-            creates |= TABLE_BIT(id);
     return creates != 0 ? creates : TABLE_BIT(TABLE_EVENT_STORE);
 }
 

@@ -70,6 +70,14 @@ enum status schema_upgrade(struct db *db, const struct schema_options *options,
 enum status schema_print(const char *dialect, const struct names *names,
                          struct buffer *out, struct diag *diag) MUST_CHECK;
 
+#define SCHEMA_CHANGELOG "-- liquibase formatted sql\n" /* its first line */
+
+/** The changesets of schema_print that have routines, or create one of
+ * `tables` (TABLE_BIT of each). */
+enum status schema_print_scripts(const char *dialect, const struct names *names,
+                                 table_bits tables, struct buffer *out,
+                                 struct diag *diag) MUST_CHECK;
+
 /** Appends the values for the raw DDL's placeholders, as PLACEHOLDER=NAME lines
  * or as one JSON object. */
 void schema_names(const struct names *names, bool json, struct buffer *out);

@@ -8,7 +8,6 @@
 /* The output is plain SQL for people, clients and Flyway. Its comments also
  * make it a Liquibase changelog with one changeset per script. A script's first
  * line may give the changeset's attributes after ATTRIBUTES. */
-#define CHANGELOG  "-- liquibase formatted sql\n"
 #define ATTRIBUTES "-- changeset attributes: "
 
 struct print {
@@ -69,24 +68,22 @@ static enum status print_one(void *arg, struct text filled, const char *table,
     return STATUS_OK;
 }
 
-enum status schema_print(const char *dialect, const struct names *names,
-                         struct buffer *out, struct diag *diag)
+enum status schema_print_scripts(const char *dialect, const struct names *names,
+                                 table_bits tables, struct buffer *out,
+                                 struct diag *diag)
 {
     size_t count = 0;
     const struct catalog_script *scripts = catalog_scripts(dialect, &count);
 
-    if (scripts == NULL)
-        return diag_set(diag, STATUS_USAGE,
-                        "there are no schema scripts for the dialect \"%s\"",
-                        dialect);
-    buffer_append_string(out, CHANGELOG);
     for (size_t i = 0; i < count; i++) {
         struct text text = scripts[i].text;
         struct print print = {.out = out, .script = scripts[i].name};
         enum status status;
 
         print.attributes = take_attributes(&text);
-        if (!has_statement(text))
+        /* Only a script with routines has attributes. */
+        if (!has_statement(text) ||
+            (print.attributes.len == 0 && (fill_created(text) & tables) == 0))
             continue;
         if (names == NULL)
             status = print_one(&print, text, NULL, diag);
@@ -96,6 +93,19 @@ enum status schema_print(const char *dialect, const struct names *names,
             return status;
     }
     return STATUS_OK;
+}
+
+enum status schema_print(const char *dialect, const struct names *names,
+                         struct buffer *out, struct diag *diag)
+{
+    size_t count = 0;
+
+    if (catalog_scripts(dialect, &count) == NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "there are no schema scripts for the dialect \"%s\"",
+                        dialect);
+    buffer_append_string(out, SCHEMA_CHANGELOG);
+    return schema_print_scripts(dialect, names, TABLES_ALL, out, diag);
 }
 
 void schema_names(const struct names *names, bool json, struct buffer *out)

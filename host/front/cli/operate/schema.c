@@ -1,6 +1,6 @@
 #include "front/cli/cli.h"
 
-#include "app/application.h"
+#include "app/application_steps.h"
 #include "app/rebuild/owed_tables.h"
 #include "app/tries.h"
 #include "app/upgrade.h"
@@ -32,22 +32,39 @@ static bool load_scripts(struct cli *cli, const struct settings *settings,
     return false;
 }
 
-static enum status print_schema(struct cli *cli, const char *dialect,
-                                const struct settings *settings,
-                                struct diag *diag)
+static enum status print_whole(struct cli *cli, const char *dialect,
+                               const struct settings *settings,
+                               struct buffer *ddl, struct diag *diag)
 {
     struct application app;
-    struct buffer ddl = BUFFER_EMPTY;
-    struct buffer out = BUFFER_EMPTY;
-    struct result r;
     enum status status = schema_print(
-        dialect, settings != NULL ? &settings->names : NULL, &ddl, diag);
+        dialect, settings != NULL ? &settings->names : NULL, ddl, diag);
 
     if (status == STATUS_OK && settings != NULL &&
         load_scripts(cli, settings, &app)) {
-        status = erasure_indexes_print(&app, dialect, &ddl, diag);
+        status = erasure_indexes_print(&app, dialect, ddl, diag);
         application_close(&app);
     }
+    return status;
+}
+
+/* `settings` is NULL for placeholders, and `db` without a connection. */
+static enum status print_schema(struct cli *cli, const char *dialect,
+                                const struct settings *settings, struct db *db,
+                                struct diag *diag)
+{
+    struct buffer ddl = BUFFER_EMPTY;
+    struct buffer out = BUFFER_EMPTY;
+    struct result r;
+    enum status status = STATUS_OK;
+
+    if (db != NULL && settings != NULL && !settings->schema_create) {
+        const struct schema_options options = application_schema(settings);
+
+        status = migration_print(db, &options, &ddl, diag);
+    }
+    if (status == STATUS_OK && ddl.len == 0)
+        status = print_whole(cli, dialect, settings, &ddl, diag);
     if (status == STATUS_OK && cli->json) {
         r = result_begin(&out);
         result_string(&r, "dialect", dialect);
@@ -195,26 +212,24 @@ static void print_names(struct cli *cli, const struct names *names)
     buffer_free(&out);
 }
 
-/* Determines the server's SQL dialect. Printing the schema must also work while
- * the server is unreachable. */
-static const char *server_dialect(struct cli *cli,
-                                  const struct settings *settings)
+/* The database knows its dialect and the version of its schema. Printing must
+ * also work while it is unreachable, so the result may be NULL. */
+static struct db *ask_database(struct cli *cli, const struct settings *settings)
 {
-    const char *dialect = db_url_dialect(settings->database);
+    const char *url = settings->database;
     struct diag diag;
-    struct db *db;
+    struct db *db = NULL;
 
-    if (!db_url_is_ambiguous(settings->database))
-        return dialect;
-    if (application_connect(settings, true, &db, &diag) == STATUS_OK)
-        dialect = db_dialect(db);
-    else
+    if (!db_url_is_ambiguous(url) && settings->schema_create)
+        return NULL;
+    if (application_connect(settings, true, &db, &diag) != STATUS_OK &&
+        !db_url_is_embedded(url))
         fprintf(cli->err,
-                "moontide: cannot ask the server for its dialect; assuming "
-                "--dialect %s\n",
-                dialect);
-    db_close(db);
-    return dialect;
+                "moontide: cannot ask the server for its dialect and version; "
+                "assuming "
+                "--dialect %s and an empty database\n",
+                db_url_dialect(url));
+    return db;
 }
 
 enum status cli_schema(struct cli *cli, struct diag *diag)
@@ -223,6 +238,7 @@ enum status cli_schema(struct cli *cli, struct diag *diag)
     const char *dialect = cli_value(cli, "dialect");
     bool raw = cli_given(cli, "raw");
     const struct settings *settings;
+    struct db *db;
     enum status status;
 
     if (strcmp(word, "print") != 0) {
@@ -242,11 +258,15 @@ enum status cli_schema(struct cli *cli, struct diag *diag)
         return STATUS_OK;
     }
     if (raw && dialect != NULL) /* needs no configuration */
-        return print_schema(cli, dialect, NULL, diag);
+        return print_schema(cli, dialect, NULL, NULL, diag);
     status = cli_settings(cli, &settings, diag);
     if (status != STATUS_OK)
         return status;
+    db = dialect == NULL ? ask_database(cli, settings) : NULL;
     if (dialect == NULL)
-        dialect = server_dialect(cli, settings);
-    return print_schema(cli, dialect, raw ? NULL : settings, diag);
+        dialect = db != NULL ? db_dialect(db)
+                             : db_url_dialect(settings->database);
+    status = print_schema(cli, dialect, raw ? NULL : settings, db, diag);
+    db_close(db);
+    return status;
 }
