@@ -29,7 +29,8 @@ dialect.each(function(database)
 
     it("a stall undoes the attempt of a " .. name .. " that was counted in advance after a crash", function()
       start 'ctx:emit("Done", { attempt = ctx.attempt })'
-      rig:query(("UPDATE %s SET status = 'FAILED', %s = 1, failure_reason = 'crash: x'"):format(kind.table, kind.count))
+      rig:query(("UPDATE %s SET status = 'FAILED', %s = 1, failure_reason = 'crash: x', failure_class = 'crash'")
+        :format(kind.table, kind.count))
       rig:query "ALTER TABLE SAGA_INSTANCES RENAME TO away"
       for _ = 1, 3 do assert.matches("saga_instances", tostring(select(2, pcall(rig.run, rig))):lower()) end
       assert.equal(1, rig:value(("SELECT max(%s) AS value FROM %s"):format(kind.count, kind.table)))

@@ -182,7 +182,7 @@ dialect.each(function(database)
           :gsub("workers = 0,", "%0 batch = " .. batch .. ",")))
         app:moontide("run", "--until-idle")
         app.db:execute [[
-          UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_reason = 'crash: signal 9', next_retry_at = NULL
+          UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_class = 'crash', next_retry_at = NULL
            WHERE message_position = 2;
           CREATE TRIGGER time_passes AFTER UPDATE ON CONSUMER_UNDELIVERED_MESSAGES WHEN NEW.message_position = 2 BEGIN
             UPDATE CONSUMER_UNDELIVERED_MESSAGES SET next_retry_at = NULL WHERE message_position = 1;

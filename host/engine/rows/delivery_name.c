@@ -1,14 +1,14 @@
 #include "engine/rows/delivery_name.h"
 
 #include "base/hash.h"
+#include "base/json.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #define KIND "delivery-keyed"
-/* The value has the generation and the id of the consumer that used it. */
+/* The value has `generation`, and as `consumer` the id of its last user. */
 #define GENERATION_KIND "delivery-generation"
 
 /* A kept id has this UUID version, minus its part. Other rows have version 7.
@@ -156,6 +156,15 @@ enum status delivery_name_load_keyed(const struct state_table *state,
     return status;
 }
 
+static bool is_used_by(const char *stored, const struct consumer_row *row)
+{
+    struct text id;
+
+    return json_find_scalar(text_of(stored), TEXT_LITERAL("consumer"), &id) &&
+           id.len == UUID_TEXT_LEN + 2 &&
+           memcmp(id.data + 1, row->id, UUID_TEXT_LEN) == 0;
+}
+
 enum status delivery_name_load_generation(const struct state_table *state,
                                           const char *type,
                                           const struct consumer_row *row,
@@ -163,16 +172,18 @@ enum status delivery_name_load_generation(const struct state_table *state,
                                           struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    char value[64], *user = NULL;
+    char value[96];
     const char *stored = NULL;
     enum status status = state_table_get(
         state, GENERATION_KIND, name->text.data, type, &arena, &stored, diag);
 
-    name->generation = stored != NULL ? strtoll(stored, &user, 10) : -1;
-    if (status == STATUS_OK &&
-        (user == NULL || strstr(user, row->id) == NULL)) {
-        snprintf(value, sizeof(value), "%" PRId64 " %s", ++name->generation,
-                 row->id);
+    name->generation = stored != NULL
+                           ? json_integer_member(text_of(stored), "generation")
+                           : -1;
+    if (status == STATUS_OK && (stored == NULL || !is_used_by(stored, row))) {
+        snprintf(value, sizeof(value),
+                 "{\"generation\":%" PRId64 ",\"consumer\":\"%s\"}",
+                 ++name->generation, row->id);
         status = state_table_put(state, GENERATION_KIND, name->text.data, type,
                                  value, diag);
     }

@@ -3,18 +3,14 @@
 #include "base/digest.h"
 #include "sql_statements.h"
 
-#define PREFIX  "@former:"
-#define ID_SIZE (sizeof(PREFIX) + DIGEST_LEN)
-
-/* The prefix and a long name would not fit the column, so the name is
- * digested. */
-static void make_id(const char *name, char id[ID_SIZE])
+/* Records of earlier releases have only this digest, so it must not change. */
+static void digest_name(const char *name, char id[DIGEST_LEN + 1])
 {
     struct digest digest;
 
     digest_begin(&digest);
     digest_text(&digest, text_of(name));
-    digest_end(&digest, stpcpy(id, PREFIX));
+    digest_end(&digest, id);
 }
 
 const char *former_name_of(const struct consumer_name *name,
@@ -30,17 +26,17 @@ const char *former_name_of(const struct consumer_name *name,
 enum status former_write(struct db *db, const char *name, const char *successor,
                          struct diag *diag)
 {
-    char id[ID_SIZE];
-    struct db_value params[2];
+    char id[DIGEST_LEN + 1];
     enum status status;
 
-    make_id(name, id);
-    params[0] = db_string(id);
-    params[1] = db_string(successor);
-    status = db_execute(db, SQL(EPOCHS_CLEAR, params[0]), NULL, diag);
+    digest_name(name, id);
+    status = db_execute(db, SQL(FORMER_DELETE, db_string(id)), NULL, diag);
     if (status != STATUS_OK || successor == NULL)
         return status;
-    return db_execute(db, DB_BIND_N(SQL_FORMER_INSERT, params, 2), NULL, diag);
+    return db_execute(db,
+                      SQL(FORMER_INSERT, db_string(id), db_string(name),
+                          db_string(successor)),
+                      NULL, diag);
 }
 
 struct reading {
@@ -62,12 +58,10 @@ enum status former_read(struct db *db, const char *name, struct arena *arena,
                         const char **successor, struct diag *diag)
 {
     struct reading reading = {arena, successor};
-    char id[ID_SIZE];
-    struct db_value param;
+    char id[DIGEST_LEN + 1];
 
-    make_id(name, id);
-    param = db_string(id);
+    digest_name(name, id);
     *successor = NULL;
-    return db_rows_each(db, SQL(FORMER_READ, param), take_successor, &reading,
-                        diag);
+    return db_rows_each(db, SQL(FORMER_READ, db_string(id)), take_successor,
+                        &reading, diag);
 }

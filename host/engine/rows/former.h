@@ -3,9 +3,8 @@
  * Its effects remain, so the name must not start at the first event as if it
  * were new.
  *
- * A record is a row of READ_MODEL_EPOCHS with the epoch -1, so it needs no
- * further table. Its projection is "@former:" and a digest of the name, and its
- * key is the successor. Every function needs a transaction.
+ * The records are the rows of MOONTIDE_FORMER_NAMES. Every function needs a
+ * transaction.
  */
 #ifndef HOST_ENGINE_ROWS_FORMER_H
 #define HOST_ENGINE_ROWS_FORMER_H

@@ -53,22 +53,9 @@ static enum status settled_problems(struct cleanup_batch *b, struct diag *diag)
     return saga_problems_review(b->app->db, diag);
 }
 
-static enum status stack_traces(struct cleanup_batch *b, struct diag *diag)
-{
-    struct trace_sweep *sweep = &b->cleanup->sweep;
-    enum status status;
-
-    if (b->first)
-        *sweep = (struct trace_sweep){.owner = TRACE_OF_MESSAGE};
-    status = failure_trace_sweep(b->app->db, sweep, SIZE(CLEANUP_BATCH), diag);
-    b->more = sweep->owner < TRACE_OWNERS;
-    return status;
-}
-
 static const struct cleanup_kind KINDS[] = {
     {"captured events", captured_events, CLEANUP_SHARED, 10, true},
     {"command results", command_results, CLEANUP_SHARED, 60, true},
-    {"stack traces", stack_traces, CLEANUP_SHARED, 3600, true},
     {"completed sagas", completed_sagas, CLEANUP_SHARED, 60, false},
     {"saga problems", settled_problems, CLEANUP_SCRIPTS, 60, false},
     {"late successes", late_watch_run, CLEANUP_SCRIPTS, 60, false},
@@ -135,10 +122,8 @@ bool cleanup_has_more(const struct cleanup *cleanup)
 void cleanup_finish(struct cleanup *cleanup)
 {
     cleanup->last = true;
-    /* A sweep reads every stack trace, so one per run is enough. */
     for (size_t i = 0; i < cleanup->count; i++)
-        if (cleanup->turns[i].kind->scope == CLEANUP_SHARED &&
-            cleanup->turns[i].kind->run != stack_traces)
+        if (cleanup->turns[i].kind->scope == CLEANUP_SHARED)
             cleanup->turns[i].ran = false;
 }
 

@@ -7,7 +7,6 @@
 #define HOST_RUN_UPKEEP_CLEANUP_H
 
 #include "app/application.h"
-#include "engine/rows/failure_trace.h"
 #include "run/upkeep/retainer.h"
 
 enum cleanup_scope {
@@ -48,7 +47,6 @@ struct cleanup {
     size_t count;
     bool last; /* see cleanup_finish */
     struct retainer retainer;
-    struct trace_sweep sweep;
 };
 
 /** Deletes a batch of each kind that is due at `now`, on any monotonic clock.

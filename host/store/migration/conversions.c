@@ -5,6 +5,10 @@ static const struct {
     conversion_fn *convert;
 } CONVERSIONS[] = {
     {"100-saga-steps", convert_saga_steps},
+    {"300-message-classes", convert_failure_class},
+    {"301-deadline-classes", convert_failure_class},
+    {"310-message-traces", convert_stack_trace},
+    {"311-deadline-traces", convert_stack_trace},
     {NULL, NULL},
 };
 

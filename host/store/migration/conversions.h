@@ -25,5 +25,7 @@ struct arena *migration_arena(struct migration_page *page);
 conversion_fn *conversions_find(const char *step);
 
 conversion_fn convert_saga_steps;
+conversion_fn convert_failure_class;
+conversion_fn convert_stack_trace;
 
 #endif

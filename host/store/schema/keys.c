@@ -53,8 +53,6 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_SOURCES] = {"source_name"},
     [TABLE_SOURCE_GAPS] =
         {"consumer_id, source_name, first_position, partition_no"},
-    [TABLE_FAILURE_TRACES] =
-        {"message_position, consumer_id, source_name, partition_no, key_hash"},
     [TABLE_EVENT_CONTRACTS] = {"event_type"},
     [TABLE_EVENT_TAGS] = {"tag, global_position"},
     [TABLE_TAG_RULES] = {"event_type, tag_name"},
@@ -66,6 +64,7 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_ARCHIVED_TYPES] = {"archive_id, aggregate_type, event_type"},
     [TABLE_ARCHIVED_EVENTS] = {"event_id"},
     [TABLE_SAGA_REVISIONS] = {"instance_id"},
+    [TABLE_FORMER_NAMES] = {"name_digest"},
     [TABLE_SAGA_ROUNDS] = {"message_id"},
     [TABLE_TYPED_TYPES] = {"event_type"},
     [TABLE_REBUILDS] = {"projection"},

@@ -109,7 +109,8 @@
       "event-store")                                                           \
     X(SAGA_REVISIONS, "saga_revisions_table", "MOONTIDE_SAGA_REVISIONS",       \
       "saga")                                                                  \
-    X(SAGA_ROUNDS, "saga_rounds_table", "MOONTIDE_SAGA_ROUNDS", "saga")
+    X(SAGA_ROUNDS, "saga_rounds_table", "MOONTIDE_SAGA_ROUNDS", "saga")        \
+    X(FORMER_NAMES, "former_names_table", "MOONTIDE_FORMER_NAMES", "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

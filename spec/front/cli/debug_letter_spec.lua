@@ -59,31 +59,11 @@ dialect.each(function(database)
       assert.matches('"sum":5', app:ok("read", "sums", "A-1", "--json"), 1, true)
     end)
 
-    it("has the trace of its last attempt, until the row is gone #slow", function()
+    it("has the trace of its last attempt #slow", function()
       start 'retry = { attempts = 2, delay = "1ms" }'
       process.wait_until(function() return run() and letter().failures == 2 end, 20, "the second attempt")
       assert.equal("handlers/sums.lua:3 in check\nhandlers/sums.lua:5 in again\nhandlers/sums.lua:10",
         letter().stack_trace)
-      app.db:execute "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_reason = 'error: from an older host'"
-      assert.is_not_string(letter().stack_trace)
-
-      app:append { { aggregate_id = "B", type = "spec.Put", payload = '{"n":-1}' } }
-      run()
-      app:ok("dead-letters", "delete", "2")
-      app:start("run", "--workers", "1")
-      process.wait_until(function() return app:count "MOONTIDE_FAILURE_TRACES" == 1 end, 20, "the sweep")
-      assert.is_string(app:json("dead-letters", "show", "3").messages[1].stack_trace)
-    end)
-
-    it("is recorded without a trace if the table is missing and may not be created #slow", function()
-      start()
-      run()
-      app:ok("dead-letters", "retry", "2")
-      app.db:execute "DROP TABLE MOONTIDE_FAILURE_TRACES"
-      app:configure "schema = { create = false }"
-      run()
-      assert.same({ "DEAD_LETTER_KEY", REASON }, { letter().status, letter().reason })
-      assert.is_not_string(letter().stack_trace)
     end)
 
     it("can be retried while a debugger waits, and the wait exceeds no time limit #slow #wide", function()

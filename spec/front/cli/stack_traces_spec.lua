@@ -2,7 +2,6 @@
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
-local process = require "spec.support.process"
 
 -- The kit adds two lines before these.
 local HANDLERS = [[
@@ -49,7 +48,7 @@ dialect.each(function(database)
     before_each(function() rig = kit.start(database, HANDLERS, { retry = { attempts = 1 } }) end)
     after_each(function() rig:close() end)
 
-    it("have a stack trace apart from the reason, and it stores nothing of the error's text", function()
+    it("have a stack trace apart from the reason", function()
       fail "Ada"
       fail "Bob"
       local job, deadline, letter = failures "Ada"
@@ -63,10 +62,9 @@ dialect.each(function(database)
         assert.matches("stack trace +handlers/spec.lua:3 in check\n +handlers/spec.lua:%d\n",
           rig.app:ok(subcommand, "show", id))
       end
-      assert.equal(2, tonumber(rig:value "SELECT count(DISTINCT reason_hash) AS value FROM MOONTIDE_FAILURE_TRACES"))
     end)
 
-    it("have the trace of the last attempt, until they are deleted #slow", function()
+    it("have the trace of the last attempt #slow", function()
       fail "Ada"
       fail "Bob"
       rig:script((HANDLERS:gsub("local function job", "\n%0")))
@@ -75,14 +73,6 @@ dialect.each(function(database)
       for _, subject in ipairs { "jobs", "deadlines" } do rig.host:call(subject .. ".retry", { all = true }) end
       rig:run()
       assert.same({ trace(5), trace(6), trace(7) }, traces "Ada")
-
-      for _, subject in ipairs { "jobs", "deadlines", "inbox" } do
-        rig.host:call(subject .. ".delete", { text = "unknown: Ada" })
-      end
-      rig:script "return moontide.listener 'idle' { start = 'now', on = { No = print } }"
-      rig.app:start("run", "--workers", "1")
-      process.wait_until(function() return rig.app:count "MOONTIDE_FAILURE_TRACES" <= 3 end, 20, "the sweep")
-      assert.same({ trace(5), trace(6), trace(7) }, traces "Bob")
     end)
 
     it("have a trace from a worker that has not deployed the scripts #wide", function()
@@ -93,16 +83,19 @@ dialect.each(function(database)
       local host = await.running(rig.app, "run", "--workers", "1")
       await.replace_worker(host, rig.app.db, "KILL")
       rig.app:append { { type = "Go", payload = '{"name":"Ada"}' }, { type = "Bad", payload = '{"name":"Bob"}' } }
-      await.value(host, rig.app.db, "SELECT count(*) FROM MOONTIDE_FAILURE_TRACES", 2)
+      await.value(host, rig.app.db, "SELECT count(*) FROM SAGA_DEADLINES AS d, CONSUMER_UNDELIVERED_MESSAGES AS u \z
+        WHERE d.stack_trace IS NOT NULL AND u.stack_trace IS NOT NULL", 1)
     end)
 
-    it("are recorded without a trace if the table is missing and may not be created #slow", function()
-      rig:run()
-      rig.app.db:execute "DROP TABLE MOONTIDE_FAILURE_TRACES"
-      rig:reopen { schema = { create = false } }
+    it("lose the failure of a deadline that is retried or set again", function()
+      local FAILED = "SAGA_DEADLINES WHERE failure_class = 'error' AND stack_trace IS NOT NULL"
       fail "Ada"
-      assert.same({ changed = 0, refused = 1 }, rig.host:call("inbox.retry", { all = true }))
-      for _, failure in ipairs { failures "Ada" } do assert.is_not_string(failure.stack_trace) end
+      fail "Bob"
+      assert.equal(2, rig.app:count(FAILED))
+      rig:append("Bob", "Go", { name = "Bob" })
+      rig:run()
+      assert.equal(1, rig.host:call("deadlines.retry", { all = true }).changed)
+      assert.equal(2, rig.app:count "SAGA_DEADLINES WHERE failure_class IS NULL AND stack_trace IS NULL")
     end)
   end)
 end)

@@ -123,9 +123,8 @@ dialect.each(function(database)
       assert.matches("^projection 'notes' cannot determine the keys of 1 message and is blocked in 12 partitions: fix "
         .. "its key function, or run `moontide dead%-letters delete 1 %-%-consumer notes` to skip the message$",
         problems()[1])
-      for _, reason in ipairs { "the host that made this attempt ended without a word",
-        "the host that had this message, or some behind it, in hand ended without a word" } do
-        app.db:execute(("UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_reason = 'crash: %s'"):format(reason))
+      for _, class in ipairs { "crash.unfinished", "crash.page" } do
+        app.db:execute(("UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_class = '%s'"):format(class))
         assert.matches("is blocked in 12 partitions: a host crashed while processing it, so it will be retried alone; "
           .. "wait for that retry, or run `moontide dead-letters delete 1 --consumer notes`",
           problems()[1], 1, true)

@@ -402,7 +402,7 @@ static void a_key_told_with_care_counts_for_the_counted_row(void **state)
              w->attempt.partition == 3 ? 4 : 3);
     run_sql(&w->f, sql);
     run_sql(&w->f, "UPDATE CONSUMER_UNDELIVERED_MESSAGES"
-                   " SET failure_reason = '" FAILURE_UNFINISHED "'");
+                   " SET failure_class = '" FAILURE_UNFINISHED "'");
     w->attempt.kind = ATTEMPT_HANDLER;
     assert_true(record_crash(w));
     assert_int_equal(count_of(w, "1 = 1"), 1);
@@ -468,7 +468,7 @@ a_counted_page_is_taken_back_only_ahead_and_where_it_is_read(void **state)
     w->attempt.kind = ATTEMPT_KEY; /* it has a row in each partition */
     assert_true(record_crash(w));
     run_sql(f, "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_count = 0,"
-               " failure_reason = '" FAILURE_UNFINISHED_PAGE "'");
+               " failure_class = '" FAILURE_UNFINISHED_PAGE "'");
     check_ok(f, db_begin(f->db, &f->diag));
     check_ok(f,
              recorded_read(&c, &poll, w->at[1].position, &recorded, &f->diag));

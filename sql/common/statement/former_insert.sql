@@ -1,4 +1,3 @@
--- Records a renamed or unsubscribed projection; see engine/rows/former.h.
--- ?1 id of the record  ?2 successor
-INSERT INTO ${read_model_epochs_table} (projection, read_model_key, epoch)
-VALUES (?1::text, ?2::text, -1)
+-- ?1 digest of the name  ?2 name  ?3 successor
+INSERT INTO ${former_names_table} (name_digest, name, successor)
+VALUES (?1::text, ?2::text, ?3::text)

@@ -1,3 +1,3 @@
--- The successor of a renamed or unsubscribed projection.
--- ?1 id of the record
-SELECT read_model_key FROM ${read_model_epochs_table} WHERE projection = ?1::text
+-- The successor of a renamed consumer or an unsubscribed projection.
+-- ?1 digest of the name
+SELECT successor FROM ${former_names_table} WHERE name_digest = ?1::text

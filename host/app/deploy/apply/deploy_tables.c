@@ -155,7 +155,6 @@ static enum status prepare_features(struct application *app,
 {
     enum status status = typed_events_create(app, script, diag);
 
-    app->has_failure_traces = true;
     return status == STATUS_OK ? typed_events_record(app, script, diag)
                                : status;
 }

@@ -1,8 +1,0 @@
--- A page of the stack traces of deadlines, with 1 for each that is unused.
--- ?1 after id  ?2 owner  ?3 limit
-SELECT t.consumer_id, CASE WHEN o.failure_reason IS NULL THEN 1 ELSE 0 END
-  FROM ${failure_traces_table} AS t
-  LEFT JOIN ${saga_deadlines_table} AS o ON o.id = t.consumer_id
- WHERE t.message_position = ?2::bigint AND t.consumer_id > ?1::uuid
- ORDER BY t.consumer_id
- LIMIT ?3::bigint

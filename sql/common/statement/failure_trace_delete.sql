@@ -1,4 +1,0 @@
--- Deletes stack traces of jobs, deadlines or inbox letters.
--- ?1 ids  ?2 owner
-DELETE FROM ${failure_traces_table}
- WHERE message_position = ?2::bigint AND @in_list(consumer_id, ?1, uuid)
