@@ -179,8 +179,7 @@ enum status declared_table_read_change(struct application *app,
     if (status == STATUS_OK)
         status = registry_read(app->db, &name, &row, diag);
     db_rollback(app->db);
-    *change = fingerprint_compare(registry_fingerprint(&row),
-                                  &declaration->fingerprint);
+    *change = fingerprint_compare(&row.fingerprint, &declaration->fingerprint);
     *runs = row.exists && would_run(&row);
     return status;
 }

@@ -72,7 +72,8 @@ class Store:
                             " LEFT JOIN CONSUMERS c ON c.id = v.id WHERE outcome = 'OWNER'")
         return {*self.columns(),
                 *self.query("SELECT consumer_name, state, halt_reason, epoch,"
-                            " declaration_fingerprint FROM CONSUMERS"),
+                            " sources_digest, key_digest, shape_digest, code_digest,"
+                            " other_code_at FROM CONSUMERS"),
                 *((row, version[:5 if name in mixed else 12]) for row, name, version in owners),
                 *self.query("SELECT * FROM MOONTIDE_REBUILDS")}
 

@@ -69,12 +69,19 @@ dialect.each(function(database)
       end
     end
 
-    -- The declaration's stored fingerprint.
-    -- Without the mark that other code leaves.
+    -- The stored digests, and after a semicolon the former ones.
     local function stored(name)
-      local text = app.db:value(("SELECT declaration_fingerprint FROM CONSUMERS WHERE consumer_name = '%s'"):format(
-        name or "models"))
-      return text and (text:gsub(";%-,%-,%-,%+%d+$", ""))
+      local row = app.db:query(("SELECT * FROM CONSUMERS WHERE consumer_name = '%s'"):format(name or "models"))[1]
+      local halves = {}
+      for _, prefix in ipairs { "", "former_" } do
+        local parts = {}
+        for _, part in ipairs { "sources", "key", "shape", "code" } do
+          local digest = row and row[prefix .. part .. "_digest"]
+          if type(digest) == "string" then parts[#parts + 1] = digest end
+        end
+        if #parts > 0 then halves[#halves + 1] = table.concat(parts, ",") end
+      end
+      return halves[1] and table.concat(halves, ";")
     end
 
     local function read(key)
@@ -106,7 +113,7 @@ dialect.each(function(database)
     it("is stored silently for a consumer that has none yet, and nothing else changes", function()
       append "one"
       run()
-      app.db:execute "UPDATE CONSUMERS SET declaration_fingerprint = NULL"
+      app.db:execute "UPDATE CONSUMERS SET sources_digest = NULL"
       declare(PARTS[2])
       append "two"
       run()
@@ -616,10 +623,11 @@ dialect.each(function(database)
 
     it("is halted when the stored value is not a fingerprint", function()
       run()
-      app.db:execute "UPDATE CONSUMERS SET declaration_fingerprint = 'of another program'"
+      app.db:execute "UPDATE CONSUMERS SET sources_digest = 'of', key_digest = 'another', \z
+        shape_digest = 'program', code_digest = '?'"
       app:fails(1, "run", "--until-idle")
       assert.same({ "sources", "key", "shape", "code" }, status().changed)
-      assert.equal("of another program", stored())
+      assert.equal("of,another,program,?", stored())
     end)
   end)
 end)

@@ -465,8 +465,8 @@ dialect.each(function(database)
       rig:run()
       assert.same({ "1:1 A" }, emitted())
       assert.error_matches(function() rig.host:rebuild "relay" end, "cannot be rebuilt")
-      assert.same({ { consumer_type = "listener", declaration_fingerprint = nil } },
-        rig:query "SELECT consumer_type, declaration_fingerprint FROM CONSUMERS")
+      assert.same({ { consumer_type = "listener", sources_digest = nil } },
+        rig:query "SELECT consumer_type, sources_digest FROM CONSUMERS")
       local shown = rig.app:json("status").consumers[1]
       assert.equal("listener", shown.type)
       assert.equal("RUNNING", shown.state)

@@ -183,16 +183,17 @@ dialect.only("sqlite", function(database)
       end
     end)
 
-    it("keep the shape that version 0.1.0 stored for a tables file with a BOM", function()
+    it("renew the shape that version 0.1.0 stored for a tables file with a BOM", function()
       app:write("t.ddl", "\239\187\191CREATE TABLE IF NOT EXISTS x (id INT);")
       app:write("handlers/p.lua", HEAD .. [[return m.sql_projection "p" { tables = "t.ddl",
         on = { E = function(_, ctx) ctx:execute "INSERT INTO x VALUES (1)" end } }]])
       app:ok("run", "--until-idle")
-      app.db:query(("UPDATE CONSUMERS SET declaration_fingerprint = replace(declaration_fingerprint, '%s', '%s')")
-        :format(app:json("check").declarations[1].fingerprint.shape, "WDICbasJcJ6wn98tNaUCsJwr"))
+      app.db:execute "UPDATE CONSUMERS SET shape_digest = 'WDICbasJcJ6wn98tNaUCsJwr', old_digests = TRUE"
       app:append { { type = "E" } }
       app:ok("run", "--until-idle")
       assert.equal(1, app:count "x")
+      assert.equal(app:json("check").declarations[1].fingerprint.shape,
+        app.db:value "SELECT shape_digest FROM CONSUMERS WHERE NOT old_digests")
     end)
 
     it("get their grants in testing.given and testing.project", function()

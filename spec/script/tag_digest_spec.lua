@@ -88,7 +88,8 @@ describe("the tags that an installed library computes #slow", function()
   local function fingerprint()
     app:ok("rebuild", "seen", options())
     app:ok("run", "--until-idle", options())
-    return assert(app.db:value "SELECT declaration_fingerprint FROM CONSUMERS WHERE consumer_name = 'seen'")
+    return assert(app.db:value "SELECT sources_digest, key_digest, shape_digest, code_digest FROM CONSUMERS \z
+      WHERE consumer_name = 'seen'")
   end
 
   -- Each case is { start of the script, expression }.

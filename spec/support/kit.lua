@@ -190,7 +190,7 @@ end
 
 --- accept(): makes the next start accept every declaration, even a changed one.
 function Rig:accept()
-  self:query "UPDATE CONSUMERS SET declaration_fingerprint = NULL"
+  self:query "UPDATE CONSUMERS SET sources_digest = NULL"
 end
 
 --- value(sql, ...): the column `value` of the first row.

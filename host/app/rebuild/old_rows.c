@@ -171,16 +171,17 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     struct search *s = arg;
     const struct declaration *d = s->declaration;
     const char *name = arena_string(&s->arena, db_get_text(row, 2));
+    const struct stored_fingerprint stored = registry_take_digests(row, 7);
     struct fingerprint_change change;
     bool sources, shape;
 
     (void)diag;
     if (!text_equal(db_get_text(row, 1),
                     TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)) ||
-        db_is_null(row, 7) || is_declared(s, name) ||
+        !fingerprint_is_stored(&stored) || is_declared(s, name) ||
         shadow_name_stem(name) > 0)
         return STATUS_OK;
-    change = fingerprint_compare(db_get_text(row, 7), &d->fingerprint);
+    change = fingerprint_compare(&stored, &d->fingerprint);
     sources = !change.part[FINGERPRINT_SOURCES];
     shape = !change.part[FINGERPRINT_SHAPE];
     if ((s->table != NULL ? sources || shape : sources && shape) ||
@@ -277,7 +278,8 @@ enum status old_rows_subscribe(struct application *app,
                                     app->settings->partitions, &app->ids, now,
                                     &row, diag);
     if (status == STATUS_OK && found->rebuilds && d->nsources > 0 &&
-        (before->exists ? row.epoch == before->epoch : !row.has_fingerprint))
+        (before->exists ? row.epoch == before->epoch
+                        : !fingerprint_is_stored(&row.fingerprint)))
         status = registry_set_state(app->db, &row, CONSUMER_REBUILDING,
                                     HALT_NONE, now, diag);
     return db_end(app->db, status, diag);

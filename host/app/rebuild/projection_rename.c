@@ -152,8 +152,7 @@ static enum status restore_sources(struct application *app,
 
 static struct fingerprint_change compare(const struct rename *r)
 {
-    return fingerprint_compare(registry_fingerprint(&r->row),
-                               &r->before.fingerprint);
+    return fingerprint_compare(&r->row.fingerprint, &r->before.fingerprint);
 }
 
 static enum status plan(struct application *app, const struct script *script,
@@ -373,16 +372,13 @@ static enum status move(struct application *app, const struct rename *r,
 static enum status store_fingerprint(struct application *app,
                                      const struct rename *r, struct diag *diag)
 {
-    char text[FINGERPRINT_MAX + 1];
+    struct consumer_row row = r->row;
+    struct stored_fingerprint next = row.fingerprint;
 
-    if (!fingerprint_rename(registry_fingerprint(&r->row),
-                            &r->before.fingerprint,
-                            &r->declaration->fingerprint, text))
+    if (!fingerprint_rename(&next, &r->before.fingerprint,
+                            &r->declaration->fingerprint))
         return STATUS_OK;
-    return db_queue(app->db,
-                    SQL(CONSUMER_SET_FINGERPRINT, db_string(r->row.id),
-                        db_string(text), db_string(r->row.fingerprint)),
-                    1, -1, diag);
+    return registry_fingerprint_set(app->db, &row, &next, diag);
 }
 
 /* Locks the checkpoints of the consumers to rename, then rereads their rows. */

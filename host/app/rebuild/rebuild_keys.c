@@ -53,7 +53,7 @@ struct pass {
 static enum status refuse_change(const struct consumer *c, struct diag *diag)
 {
     struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(&c->row), c->declaration.fingerprint);
+        &c->row.fingerprint, c->declaration.fingerprint);
     struct buffer what = BUFFER_EMPTY;
 
     if (change.verdict != FINGERPRINT_CHANGED)

@@ -149,7 +149,8 @@ static enum status sync_batch(struct application *app, struct shadow *s,
                            app->settings->partitions, app->settings->notify);
     status = read_model_sync(s, &writer, &app->ids, now, diag);
     if (status == STATUS_OK && s->synced_through == NULL &&
-        strcmp(s->live.fingerprint, s->row.fingerprint) != 0)
+        (s->live.fingerprint.has_note || s->row.fingerprint.has_note ||
+         !fingerprint_same_digests(&s->live.fingerprint, &s->row.fingerprint)))
         status = compaction_expire_tombstones(s->db, s->names, s->projection,
                                               diag);
     if (status != STATUS_OK)

@@ -5,7 +5,6 @@
 #include "app/status/status_backlog.h"
 #include "app/status/status_lock.h"
 #include "base/map.h"
-#include "engine/rows/code_note.h"
 #include "engine/rows/failure_columns.h"
 #include "engine/rows/message_copy.h"
 #include "engine/rows/registry.h"
@@ -122,7 +121,7 @@ static struct status_consumer *add_consumer(struct status_reading *reading,
 /* The next deployment stores the new fingerprint without a note. */
 static enum status excuse_typed_events(const struct status_reading *reading,
                                        const struct declaration *d,
-                                       struct text stored,
+                                       const struct stored_fingerprint *stored,
                                        struct fingerprint_change *change,
                                        struct diag *diag)
 {
@@ -143,7 +142,8 @@ static enum status excuse_typed_events(const struct status_reading *reading,
 }
 
 static enum status compare(const struct status_reading *reading,
-                           struct status_consumer *consumer, struct text stored,
+                           struct status_consumer *consumer,
+                           const struct stored_fingerprint *stored,
                            struct diag *diag)
 {
     const struct declaration *declaration = status_consumer_declaration(
@@ -156,10 +156,10 @@ static enum status compare(const struct status_reading *reading,
     if (declaration->tables_file != NULL)
         consumer->tables = arena_string(&reading->report->arena,
                                         text_of(declaration->tables_file));
-    if (declaration_is_projection(declaration) && stored.data != NULL)
+    if (declaration_is_projection(declaration) && fingerprint_is_stored(stored))
         consumer->change = fingerprint_compare(stored,
                                                &declaration->fingerprint);
-    consumer->has_other_code = code_note_is_set(stored);
+    consumer->has_other_code = stored->has_note;
     return excuse_typed_events(reading, declaration, stored, &consumer->change,
                                diag);
 }
@@ -170,6 +170,7 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     struct lookup *lookup = arg;
     struct arena *arena = lookup->arena;
     const char *name = arena_string(arena, db_get_text(row, 2));
+    const struct stored_fingerprint stored = registry_take_fingerprint(row, 7);
     struct status_consumer *consumer;
     const char *id;
     bool added;
@@ -192,8 +193,7 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     if (!db_is_null(row, 5))
         consumer->epoch = db_get_int64(row, 5);
     consumer->state_since = db_get_timestamp(row, 6);
-    return compare(lookup->reading, consumer,
-                   db_is_null(row, 7) ? TEXT_NONE : db_get_text(row, 7), diag);
+    return compare(lookup->reading, consumer, &stored, diag);
 }
 
 static void add_new_consumers(struct status_reading *reading)

@@ -58,7 +58,7 @@ enum status declared_check(struct consumer *c, bool starting,
     c->declaration.asks_rebuild = false;
     if (c->declaration.fingerprint == NULL)
         return STATUS_OK;
-    outcome->change = fingerprint_compare(registry_fingerprint(&c->row),
+    outcome->change = fingerprint_compare(&c->row.fingerprint,
                                           c->declaration.fingerprint);
     if (outcome->change.verdict == FINGERPRINT_NEW)
         return registry_fingerprint_accept(env->db, &c->row,
@@ -90,8 +90,7 @@ enum status declared_overtaken(const struct consumer *c,
 
     if (c->declaration.fingerprint == NULL || code_note_is_same(&c->row, row))
         return STATUS_OK;
-    change = fingerprint_compare(registry_fingerprint(row),
-                                 c->declaration.fingerprint);
+    change = fingerprint_compare(&row->fingerprint, c->declaration.fingerprint);
     if (change.verdict == FINGERPRINT_EQUAL ||
         change.verdict == FINGERPRINT_NEW)
         return STATUS_OK;

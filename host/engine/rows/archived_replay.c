@@ -136,9 +136,7 @@ static enum status compare_types(const struct archived_rebuild *r,
                                  const struct consumer_row *row,
                                  const char **why, struct diag *diag)
 {
-    const char *sources = arena_string(
-        archived->arena,
-        (struct text){row->fingerprint, strcspn(row->fingerprint, ",")});
+    const char *sources = row->fingerprint.part[FINGERPRINT_SOURCES];
     const char *json = NULL;
     const struct state_table state = state_table_of(r->db, r->names);
     const enum status status = read_types(&state, sources, &r->filter,
@@ -212,7 +210,7 @@ static enum status find_obstacle(struct archived_rebuild *r,
     int64_t lost = 0;
     enum status status = registry_read(r->db, &name, &row, diag);
     const struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(&row), r->fingerprint);
+        &row.fingerprint, r->fingerprint);
 
     if (status == STATUS_OK && row.exists)
         status = read_progress(r->db, row.id, &p, diag);

@@ -2,71 +2,20 @@
 
 #include "sql_statements.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-
-bool code_note_is_set(struct text stored)
+static enum status store(struct db *db, struct consumer_row *row, bool has_note,
+                         int64_t sum, struct diag *diag)
 {
-    const char *comma = stored.data != NULL
-                            ? memrchr(stored.data, ',', stored.len)
-                            : NULL;
+    struct stored_fingerprint next = row->fingerprint;
 
-    return comma != NULL && comma + 1 < text_end(stored) && comma[1] == '+';
+    next.has_note = has_note;
+    next.note = sum;
+    return registry_fingerprint_set(db, row, &next, diag);
 }
-
-/* Queues `text` as the stored fingerprint, and frees the buffer. */
-static enum status store(struct db *db, struct consumer_row *row,
-                         struct buffer *text, struct diag *diag)
-{
-    enum status status = db_queue(
-        db,
-        SQL(CONSUMER_SET_FINGERPRINT, db_string(row->id),
-            db_text_value(buffer_text(text)), db_string(row->fingerprint)),
-        1, -1, diag);
-
-    if (status == STATUS_OK)
-        (void)snprintf(row->fingerprint, sizeof(row->fingerprint), TEXT_FORMAT,
-                       TEXT_ARGS(buffer_text(text)));
-    buffer_free(text);
-    return status;
-}
-
-/* Placeholder for the fingerprint's second half, used when that half exists
- * only to hold the note. */
-#define NO_HALF ";-,-,-"
 
 enum status code_note_clear(struct db *db, struct consumer_row *row,
                             struct diag *diag)
 {
-    const char *stored = row->fingerprint, *half = strstr(stored, NO_HALF);
-    struct buffer text = BUFFER_EMPTY;
-
-    if (!code_note_is_set(registry_fingerprint(row)))
-        return STATUS_OK;
-    buffer_append(
-        &text, stored,
-        (size_t)((half != NULL ? half : strrchr(stored, ',')) - stored));
-    buffer_append_string(&text, half != NULL ? "" : ",-");
-    return store(db, row, &text, diag);
-}
-
-/* Appends the part of a stored fingerprint that precedes its note. */
-static void append_stem(struct buffer *text, const char *stored)
-{
-    if (strchr(stored, ';') != NULL)
-        buffer_append(text, stored, (size_t)(strrchr(stored, ',') - stored));
-    else
-        buffer_printf(text, "%s" NO_HALF, stored);
-}
-
-static enum status set(struct db *db, struct consumer_row *row, int64_t sum,
-                       struct diag *diag)
-{
-    struct buffer text = BUFFER_EMPTY;
-
-    append_stem(&text, row->fingerprint);
-    buffer_printf(&text, ",+%lld", (long long)sum);
-    return store(db, row, &text, diag);
+    return store(db, row, false, 0, diag);
 }
 
 static bool is_other_code(enum fingerprint_verdict verdict)
@@ -83,23 +32,14 @@ enum status code_note_keep(struct db *db, struct consumer_row *row,
 {
     if (!is_other_code(registry_verdict(row, declared)))
         return STATUS_OK;
-    return set(db, row, 0, diag);
+    return store(db, row, true, 0, diag);
 }
 
 bool code_note_is_same(const struct consumer_row *before,
                        const struct consumer_row *now)
 {
-    struct buffer a = BUFFER_EMPTY, b = BUFFER_EMPTY;
-    bool same;
-
-    if (!code_note_is_set(registry_fingerprint(now)))
-        return strcmp(before->fingerprint, now->fingerprint) == 0;
-    append_stem(&a, before->fingerprint);
-    append_stem(&b, now->fingerprint);
-    same = text_equal(buffer_text(&a), buffer_text(&b));
-    buffer_free(&a);
-    buffer_free(&b);
-    return same;
+    return fingerprint_same_digests(&before->fingerprint, &now->fingerprint) &&
+           (now->fingerprint.has_note || !before->fingerprint.has_note);
 }
 
 static enum status read_sum(struct db *db, const struct consumer_row *row,
@@ -120,11 +60,11 @@ enum status code_note_deploy(struct db *db, struct consumer_row *row,
     int64_t sum;
     enum status status;
 
-    if (code_note_is_set(registry_fingerprint(row)) ||
+    if (row->fingerprint.has_note ||
         !is_other_code(registry_verdict(row, declared)))
         return STATUS_OK;
     status = read_sum(db, row, &sum, diag);
-    return status == STATUS_OK ? set(db, row, sum, diag) : status;
+    return status == STATUS_OK ? store(db, row, true, sum, diag) : status;
 }
 
 enum status code_note_is_unused(struct db *db, const struct consumer_row *row,
@@ -135,11 +75,10 @@ enum status code_note_is_unused(struct db *db, const struct consumer_row *row,
     enum status status;
 
     *unused = false;
-    if (!code_note_is_set(registry_fingerprint(row)) ||
+    if (!row->fingerprint.has_note ||
         registry_verdict(row, declared) != FINGERPRINT_EQUAL)
         return STATUS_OK;
     status = read_sum(db, row, &sum, diag);
-    *unused = status == STATUS_OK &&
-              strtoll(strrchr(row->fingerprint, ',') + 1, NULL, 10) == sum;
+    *unused = status == STATUS_OK && row->fingerprint.note == sum;
     return status;
 }

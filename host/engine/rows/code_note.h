@@ -3,16 +3,13 @@
  * its stored fingerprint, so that `status` can still report this after the code
  * is reverted.
  *
- * The note is "+POSITIONS" in the last part of the stored fingerprint's second
- * half, which no version compares. POSITIONS is the sum of the checkpoints when
- * the different code was deployed. Functions that write need a transaction.
+ * The note, CONSUMERS.other_code_at, is the sum of the checkpoints when the
+ * different code was deployed. Functions that write need a transaction.
  */
 #ifndef HOST_ENGINE_ROWS_CODE_NOTE_H
 #define HOST_ENGINE_ROWS_CODE_NOTE_H
 
 #include "engine/rows/registry.h"
-
-bool code_note_is_set(struct text stored);
 
 /** Sets the note if it is not set, and `declared` has other code than the
  * stored fingerprint. CONFLICT if the row has changed. */
@@ -34,7 +31,7 @@ enum status code_note_keep(struct db *db, struct consumer_row *row,
                            struct diag *diag) MUST_CHECK;
 
 /** Whether the stored fingerprint is unchanged, except that its note was set or
- * has other POSITIONS. A removed note is a change, as after a rebuild. */
+ * has another sum. A removed note is a change, as after a rebuild. */
 bool code_note_is_same(const struct consumer_row *before,
                        const struct consumer_row *now);
 

@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define REVISION_BASE 36
 #define RETRACTING    ".r" /* follows the digest of the sources */
@@ -50,9 +51,9 @@ void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
     (void)len;
 }
 
-static long long revision_of(const struct fingerprint *fingerprint)
+static long long revision_of(const char *code)
 {
-    return strtoll(fingerprint->part[FINGERPRINT_CODE], NULL, REVISION_BASE);
+    return strtoll(code, NULL, REVISION_BASE);
 }
 
 void fingerprint_set_retracting(struct fingerprint *fingerprint)
@@ -61,138 +62,80 @@ void fingerprint_set_retracting(struct fingerprint *fingerprint)
            sizeof(RETRACTING));
 }
 
-static bool retracts(const struct fingerprint *fingerprint)
+static bool retracts(const char *sources)
 {
-    return strstr(fingerprint->part[FINGERPRINT_SOURCES], RETRACTING) != NULL;
+    return strstr(sources, RETRACTING) != NULL;
 }
 
-/* --- the column's text
- * ---------------------------------------------------------------- */
+/* --- stored fingerprints -------------------------------------------------- */
 
-/* Consumes four comma-separated parts from the front of *text. */
-static bool take_four(struct text *text, struct fingerprint *out)
+static bool is_old_digest(const char *part, const struct fingerprint *declared,
+                          int p)
 {
-    for (int p = 0; p < FINGERPRINT_PARTS; p++) {
-        size_t len = 0;
-
-        while (len < text->len && text->data[len] != ',' &&
-               text->data[len] != ';')
-            len++;
-        if (len == 0 || len > FINGERPRINT_PART_MAX)
-            return false;
-        memcpy(out->part[p], text->data, len);
-        out->part[p][len] = '\0';
-        if (p < FINGERPRINT_CODE) {
-            if (len == text->len || text->data[len] != ',')
-                return false;
-            len++;
-        }
-        text->data += len;
-        text->len -= len;
-    }
-    return true;
-}
-
-/* Returns false if the text is NULL or not a valid fingerprint. */
-static bool parse(struct text stored, struct fingerprint *current,
-                  struct fingerprint *before, bool *has_before)
-{
-    *has_before = false;
-    if (stored.data == NULL || !take_four(&stored, current))
+    if (part[0] == '\0')
         return false;
-    if (stored.len == 0)
-        return true;
-    if (*stored.data != ';')
-        return false;
-    stored.data++;
-    stored.len--;
-    *has_before = true;
-    return take_four(&stored, before) && stored.len == 0;
-}
-
-static void append_four(struct buffer *text, const struct fingerprint *four)
-{
-    for (int p = 0; p < FINGERPRINT_PARTS; p++)
-        buffer_printf(text, "%s%s", p > 0 ? "," : "", four->part[p]);
-}
-
-static void format(const struct fingerprint *current,
-                   const struct fingerprint *before,
-                   char out[FINGERPRINT_MAX + 1])
-{
-    struct buffer text = BUFFER_EMPTY;
-
-    append_four(&text, current);
-    if (before != NULL) {
-        buffer_append_char(&text, ';');
-        append_four(&text, before);
-    }
-    assert(text.len <= FINGERPRINT_MAX);
-    memcpy(out, text.data, text.len + 1);
-    buffer_free(&text);
-}
-
-static bool same_part(const struct fingerprint *stored,
-                      const struct fingerprint *declared, int p)
-{
     for (int i = 0; p == FINGERPRINT_KEY && i < FINGERPRINT_EARLIER; i++)
-        if (declared->earlier_keys[i][0] != '\0' &&
-            strcmp(stored->part[p], declared->earlier_keys[i]) == 0)
+        if (strcmp(part, declared->earlier_keys[i]) == 0)
             return true;
-    return strcmp(stored->part[p], declared->part[p]) == 0;
+    return p == FINGERPRINT_SHAPE && strcmp(part, declared->raw_shape) == 0;
 }
 
-static bool same(const struct fingerprint *stored,
-                 const struct fingerprint *declared, int parts)
+static void renew_part(char *part, const struct fingerprint *declared, int p)
+{
+    if (is_old_digest(part, declared, p))
+        memcpy(part, declared->part[p], sizeof(declared->part[p]));
+}
+
+void fingerprint_renew(struct stored_fingerprint *stored,
+                       const struct fingerprint *declared)
+{
+    if (!stored->old_digests)
+        return;
+    stored->old_digests = false;
+    for (int p = FINGERPRINT_KEY; p <= FINGERPRINT_SHAPE; p++) {
+        renew_part(stored->part[p], declared, p);
+        renew_part(stored->former[p], declared, p);
+        /* The scripts that stored this part may still return. */
+        stored->old_digests |= strcmp(stored->part[p], declared->part[p]) != 0;
+    }
+}
+
+static bool same(const char (*a)[FINGERPRINT_PART_MAX + 1],
+                 const char (*b)[FINGERPRINT_PART_MAX + 1], int parts)
 {
     for (int p = 0; p < parts; p++)
-        if (!same_part(stored, declared, p))
+        if (strcmp(a[p], b[p]) != 0)
             return false;
     return true;
 }
 
 bool fingerprint_equal(const struct fingerprint *a, const struct fingerprint *b)
 {
-    return same(a, b, FINGERPRINT_PARTS);
+    return same(a->part, b->part, FINGERPRINT_PARTS);
 }
 
-bool fingerprint_rename(struct text stored, const struct fingerprint *from,
-                        const struct fingerprint *to,
-                        char out[FINGERPRINT_MAX + 1])
+bool fingerprint_same_digests(const struct stored_fingerprint *a,
+                              const struct stored_fingerprint *b)
 {
-    struct fingerprint current, before;
-    bool has_before;
-
-    if (!parse(stored, &current, &before, &has_before))
-        return false;
-    for (int p = 0; p < FINGERPRINT_CODE; p++)
-        if (strcmp(current.part[p], from->part[p]) == 0)
-            memcpy(current.part[p], to->part[p], sizeof(current.part[p]));
-    format(&current, has_before ? &before : NULL, out);
-    return !text_equal(stored, text_of(out));
+    return same(a->part, b->part, FINGERPRINT_PARTS) &&
+           same(a->former, b->former, FINGERPRINT_PARTS);
 }
 
-bool fingerprint_renew_key(struct text stored,
-                           const struct fingerprint *declared,
-                           char out[FINGERPRINT_MAX + 1])
+bool fingerprint_rename(struct stored_fingerprint *stored,
+                        const struct fingerprint *from,
+                        const struct fingerprint *to)
 {
-    struct fingerprint earlier = *declared;
+    const struct stored_fingerprint before = *stored;
 
-    for (int i = 0; i < FINGERPRINT_EARLIER; i++) {
-        memcpy(earlier.part[FINGERPRINT_KEY], declared->earlier_keys[i],
-               sizeof(declared->earlier_keys[i]));
-        if (fingerprint_rename(stored, &earlier, declared, out))
-            return true;
-    }
-    return false;
+    for (int p = 0; fingerprint_is_stored(&before) && p < FINGERPRINT_CODE; p++)
+        if (strcmp(stored->part[p], from->part[p]) == 0)
+            memcpy(stored->part[p], to->part[p], sizeof(stored->part[p]));
+    return !fingerprint_same_digests(stored, &before);
 }
 
-bool fingerprint_was_replaced(struct text stored)
+bool fingerprint_was_replaced(const struct stored_fingerprint *stored)
 {
-    struct fingerprint current, before;
-    bool has_before;
-
-    return parse(stored, &current, &before, &has_before) && has_before;
+    return stored->former[FINGERPRINT_SOURCES][0] != '\0';
 }
 
 void fingerprint_version(const struct fingerprint *fingerprint,
@@ -217,67 +160,64 @@ void fingerprint_version(const struct fingerprint *fingerprint,
            DIGEST_LEN - FINGERPRINT_VERSION_PREFIX);
 }
 
-void fingerprint_accept(struct text stored, const struct fingerprint *declared,
-                        char out[FINGERPRINT_MAX + 1])
+void fingerprint_accept(struct stored_fingerprint *stored,
+                        const struct fingerprint *declared)
 {
-    struct fingerprint current, before;
-    bool has_before;
-    bool good = parse(stored, &current, &before, &has_before);
-
-    format(declared, good && has_before ? &before : NULL, out);
+    memcpy(stored->part, declared->part, sizeof(stored->part));
+    stored->old_digests = false;
 }
 
-void fingerprint_rebuild(struct text stored, const struct fingerprint *declared,
-                         char out[FINGERPRINT_MAX + 1])
+void fingerprint_rebuild(struct stored_fingerprint *stored,
+                         const struct fingerprint *declared)
 {
-    struct fingerprint current, before;
-    bool has_before;
-
-    if (!parse(stored, &current, &before, &has_before))
-        format(declared, NULL, out);
-    else if (same(&current, declared, FINGERPRINT_PARTS))
-        format(declared, has_before ? &before : NULL, out);
-    else
-        format(declared, &current, out);
+    fingerprint_renew(stored, declared);
+    if (fingerprint_compare(stored, declared).verdict > FINGERPRINT_NEW)
+        memcpy(stored->former, stored->part, sizeof(stored->former));
+    fingerprint_accept(stored, declared);
 }
 
-/* --- comparison
- * -------------------------------------------------------------------- */
+/* --- comparison ----------------------------------------------------------- */
 
-struct fingerprint_change
-fingerprint_compare(struct text stored, const struct fingerprint *declared)
+static struct fingerprint_change
+compare(const struct stored_fingerprint *stored,
+        const struct fingerprint *declared)
 {
     struct fingerprint_change change = {.verdict = FINGERPRINT_EQUAL};
-    struct fingerprint current, before;
-    bool has_before;
-    bool good = parse(stored, &current, &before, &has_before);
+    const bool retracting = retracts(declared->part[FINGERPRINT_SOURCES]);
 
-    if (stored.data == NULL) {
-        change.verdict = FINGERPRINT_NEW;
-        return change;
-    }
     for (int p = 0; p < FINGERPRINT_PARTS; p++)
-        change.part[p] = !good || !same_part(&current, declared, p);
-    if (good &&
-        strcmp(current.part[FINGERPRINT_SHAPE], declared->raw_shape) == 0)
-        change.part[FINGERPRINT_SHAPE] = false;
+        change.part[p] = strcmp(stored->part[p], declared->part[p]) != 0;
     if (change.part[FINGERPRINT_SOURCES] || change.part[FINGERPRINT_KEY] ||
         change.part[FINGERPRINT_SHAPE]) {
         change.verdict = FINGERPRINT_CHANGED;
-        change.reverted = good && has_before &&
-                          same(&before, declared, FINGERPRINT_CODE);
-        if (good && retracts(&current) != retracts(declared))
+        change.reverted = fingerprint_was_replaced(stored) &&
+                          same(stored->former, declared->part,
+                               FINGERPRINT_CODE);
+        if (retracts(stored->part[FINGERPRINT_SOURCES]) != retracting)
             change.needs_rebuild =
                 "has gained or lost its handler for " READ_MODEL_RETRACTED;
-        else if (retracts(declared) && change.part[FINGERPRINT_KEY])
+        else if (retracting && change.part[FINGERPRINT_KEY])
             change.needs_rebuild = "handles " READ_MODEL_RETRACTED
                                    " and has a changed key";
     } else if (change.part[FINGERPRINT_CODE]) {
-        change.verdict = revision_of(declared) > revision_of(&current)
+        change.verdict = revision_of(declared->part[FINGERPRINT_CODE]) >
+                                 revision_of(stored->part[FINGERPRINT_CODE])
                              ? FINGERPRINT_REBUILD_DUE
                              : FINGERPRINT_OLDER_CODE;
     }
     return change;
+}
+
+struct fingerprint_change
+fingerprint_compare(const struct stored_fingerprint *stored,
+                    const struct fingerprint *declared)
+{
+    struct stored_fingerprint renewed = *stored;
+
+    if (!fingerprint_is_stored(stored))
+        return (struct fingerprint_change){.verdict = FINGERPRINT_NEW};
+    fingerprint_renew(&renewed, declared);
+    return compare(&renewed, declared);
 }
 
 void fingerprint_describe(const struct fingerprint_change *change,

@@ -1,11 +1,7 @@
 /*
  * Fingerprint -- four hashes of the declaration that builds a projection's read
- * models. CONSUMERS.declaration_fingerprint stores them as:
- *
- *   SOURCES,KEY,SHAPE,REVISION.CODE;SOURCES,KEY,SHAPE,REVISION.CODE
- *
- * The optional second set is the one from before the last rebuild that changed
- * it. script/declare/fingerprint_compute.c computes the hashes.
+ * models. CONSUMERS has a column for each. script/declare/fingerprint_compute.c
+ * computes them.
  */
 #ifndef HOST_ENGINE_ROWS_FINGERPRINT_H
 #define HOST_ENGINE_ROWS_FINGERPRINT_H
@@ -25,23 +21,39 @@ enum fingerprint_part {
     FINGERPRINT_PARTS,
 };
 
-#define FINGERPRINT_PART_MAX 31  /* characters */
-#define FINGERPRINT_MAX      255 /* column width in characters */
-#define FINGERPRINT_EARLIER  2   /* see lua/moontide/declare_builtins.lua */
+#define FINGERPRINT_PART_MAX 31 /* characters */
+#define FINGERPRINT_EARLIER  2  /* see lua/moontide/declare_builtins.lua */
 
 struct fingerprint {
     char part[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
     /* The shape hash as version 0.1.0 computed it, including the byte order
-     * mark of a tables file. A stored shape also matches this hash. It is never
-     * written, and is "" if the file has no byte order mark. */
+     * mark of a tables file. It is "" if the file has no byte order mark. */
     char raw_shape[FINGERPRINT_PART_MAX + 1];
     /* The key hashes of 0.4.0 and 0.3.0, or "". They differ if the key function
-     * reads the whole module `moontide`. A stored key also matches them. */
+     * reads the whole module `moontide`. */
     char earlier_keys[FINGERPRINT_EARLIER][DIGEST_LEN + 1];
     /* Digests the values that the key reads if they can come from settings, or
      * is "". Only the version includes it. */
     char key_values[DIGEST_LEN + 1];
 };
+
+/** The columns of a consumer's row. A part is "" for NULL. */
+struct stored_fingerprint {
+    char part[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
+    /* The parts from before the last rebuild that changed them. */
+    char former[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
+    /* Set by the migration: the parts also match raw_shape and earlier_keys,
+     * until fingerprint_renew has replaced them. */
+    bool old_digests;
+    bool has_note; /* see engine/rows/code_note.h */
+    int64_t note;
+};
+
+static inline bool
+fingerprint_is_stored(const struct stored_fingerprint *stored)
+{
+    return stored->part[FINGERPRINT_SOURCES][0] != '\0';
+}
 
 /** The result of comparing a declaration with the stored fingerprint. */
 enum fingerprint_verdict {
@@ -72,37 +84,36 @@ void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
 /** Marks the sources part of a projection that handles retractions. */
 void fingerprint_set_retracting(struct fingerprint *fingerprint);
 
-/** Compares `declared` with the stored text, whose .data is NULL for SQL NULL.
- * If the stored text is not a valid fingerprint, all parts are reported as
- * changed. */
 struct fingerprint_change
-fingerprint_compare(struct text stored, const struct fingerprint *declared);
+fingerprint_compare(const struct stored_fingerprint *stored,
+                    const struct fingerprint *declared);
 
-/** Writes the text to store when a declaration is accepted without a rebuild.
- * The second set is kept. */
-void fingerprint_accept(struct text stored, const struct fingerprint *declared,
-                        char out[FINGERPRINT_MAX + 1]);
+/** Accepts a declaration without a rebuild. The former parts are kept. */
+void fingerprint_accept(struct stored_fingerprint *stored,
+                        const struct fingerprint *declared);
 
-/** Writes the text to store after a rebuild. The old first set becomes the
- * second set, unless it equals the new one. */
-void fingerprint_rebuild(struct text stored, const struct fingerprint *declared,
-                         char out[FINGERPRINT_MAX + 1]);
+/** Records a rebuild. The parts become the former parts, unless they equal the
+ * declared ones. */
+void fingerprint_rebuild(struct stored_fingerprint *stored,
+                         const struct fingerprint *declared);
 
-/** Writes `stored` to `out`, replacing each part that equals the part of `from`
- * with the part of `to`. The code part is kept. Returns false if nothing
- * changes. */
-bool fingerprint_rename(struct text stored, const struct fingerprint *from,
-                        const struct fingerprint *to,
-                        char out[FINGERPRINT_MAX + 1]);
+/** Replaces each part that equals the part of `from` with the part of `to`. The
+ * code part is kept. Returns false if nothing changes. */
+bool fingerprint_rename(struct stored_fingerprint *stored,
+                        const struct fingerprint *from,
+                        const struct fingerprint *to);
 
-/** Writes `stored` to `out`, with the declared key in place of an earlier hash
- * of that key. Returns false if it has no such hash. */
-bool fingerprint_renew_key(struct text stored,
-                           const struct fingerprint *declared,
-                           char out[FINGERPRINT_MAX + 1]);
+/** Replaces the digests that an earlier release computed for the declared key
+ * and shape. Clears old_digests if both parts are then current. */
+void fingerprint_renew(struct stored_fingerprint *stored,
+                       const struct fingerprint *declared);
 
 /** Whether some rebuild has changed the stored declaration. */
-bool fingerprint_was_replaced(struct text stored);
+bool fingerprint_was_replaced(const struct stored_fingerprint *stored);
+
+/** Whether the parts and the former parts are equal. */
+bool fingerprint_same_digests(const struct stored_fingerprint *a,
+                              const struct stored_fingerprint *b);
 
 /** Whether all four parts are equal. */
 bool fingerprint_equal(const struct fingerprint *a,

@@ -5,6 +5,14 @@
 
 #include <assert.h>
 
+/* The columns of a stored fingerprint, in the order of the statements. */
+enum {
+    COLUMN_OLD = FINGERPRINT_PARTS,
+    COLUMN_FORMER,
+    COLUMN_NOTE = COLUMN_FORMER + FINGERPRINT_PARTS,
+    COLUMNS,
+};
+
 static const char *const state_words[] = {
     [CONSUMER_RUNNING] = "RUNNING",
     [CONSUMER_PAUSED] = "PAUSED",
@@ -80,24 +88,39 @@ static enum status row_take(struct db_rows *rows, struct consumer_row *row,
         &row->halt_reason, diag);
 }
 
-/* Reads the fingerprint, which only some statements select. */
-static enum status fingerprint_take(struct db_rows *rows,
-                                    struct consumer_row *row, struct diag *diag)
+/* A value that is too long was edited by hand, and must match nothing. */
+static void word_take(struct db_rows *rows, size_t column, char *out,
+                      size_t size)
 {
-    struct text stored;
+    const struct text word = db_is_null(rows, column)
+                                 ? TEXT_LITERAL("")
+                                 : db_get_text(rows, column);
 
-    row->has_fingerprint = !db_is_null(rows, 5);
-    if (!row->has_fingerprint)
-        return STATUS_OK;
-    stored = db_get_text(rows, 5);
-    if (stored.len >= sizeof(row->fingerprint))
-        return diag_set(diag, STATUS_PERMANENT,
-                        "the declaration_fingerprint of consumer %s has %zu "
-                        "bytes, which is not a valid fingerprint",
-                        row->id, stored.len);
-    memcpy(row->fingerprint, stored.data, stored.len);
-    row->fingerprint[stored.len] = '\0';
-    return STATUS_OK;
+    text_clean(word.len < size ? word : TEXT_LITERAL("?"), out, size);
+}
+
+struct stored_fingerprint registry_take_digests(struct db_rows *row,
+                                                size_t column)
+{
+    struct stored_fingerprint f = {
+        .old_digests = db_get_bool(row, column + COLUMN_OLD)};
+
+    for (size_t p = 0; p < FINGERPRINT_PARTS; p++)
+        word_take(row, column + p, f.part[p], sizeof(f.part[p]));
+    return f;
+}
+
+struct stored_fingerprint registry_take_fingerprint(struct db_rows *row,
+                                                    size_t column)
+{
+    struct stored_fingerprint f = registry_take_digests(row, column);
+
+    for (size_t p = 0; p < FINGERPRINT_PARTS; p++)
+        word_take(row, column + COLUMN_FORMER + p, f.former[p],
+                  sizeof(f.former[p]));
+    f.has_note = !db_is_null(row, column + COLUMN_NOTE);
+    f.note = f.has_note ? db_get_int64(row, column + COLUMN_NOTE) : 0;
+    return f;
 }
 
 enum status registry_read(struct db *db, const struct consumer_name *name,
@@ -116,8 +139,8 @@ enum status registry_read(struct db *db, const struct consumer_name *name,
     status = db_next(rows, &more, diag);
     if (status == STATUS_OK && more) {
         status = row_take(rows, row, diag);
-        if (status == STATUS_OK)
-            status = fingerprint_take(rows, row, diag);
+        word_take(rows, 5, row->saga_table, sizeof(row->saga_table));
+        row->fingerprint = registry_take_fingerprint(rows, 6);
         if (status == STATUS_OK)
             status = db_next(rows, &more, diag); /* surfaces late errors */
         if (status ==
@@ -199,33 +222,41 @@ enum status registry_set_state(struct db *db, const struct consumer_row *row,
                     diag);
 }
 
-struct text registry_fingerprint(const struct consumer_row *row)
-{
-    return row->has_fingerprint ? text_of(row->fingerprint) : TEXT_NONE;
-}
-
 enum fingerprint_verdict registry_verdict(const struct consumer_row *row,
                                           const struct fingerprint *declared)
 {
-    return fingerprint_compare(registry_fingerprint(row), declared).verdict;
+    return fingerprint_compare(&row->fingerprint, declared).verdict;
+}
+
+static void bind(const struct stored_fingerprint *f, struct db_value *values)
+{
+    for (size_t p = 0; p < FINGERPRINT_PARTS; p++) {
+        values[p] = db_string(f->part[p][0] != '\0' ? f->part[p] : NULL);
+        values[COLUMN_FORMER + p] = db_string(
+            f->former[p][0] != '\0' ? f->former[p] : NULL);
+    }
+    values[COLUMN_OLD] = db_boolean(f->old_digests);
+    values[COLUMN_NOTE] = f->has_note ? db_integer(f->note) : db_null();
 }
 
 enum status registry_fingerprint_set(struct db *db, struct consumer_row *row,
-                                     const char *text, struct diag *diag)
+                                     const struct stored_fingerprint *next,
+                                     struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(row->id), db_string(text),
-        row->has_fingerprint ? db_string(row->fingerprint) : db_null()};
+    const struct stored_fingerprint *now = &row->fingerprint;
+    struct db_value params[1 + 2 * COLUMNS] = {db_string(row->id)};
     enum status status;
 
-    if (row->has_fingerprint && strcmp(row->fingerprint, text) == 0)
+    if (fingerprint_same_digests(now, next) &&
+        now->old_digests == next->old_digests &&
+        now->has_note == next->has_note && now->note == next->note)
         return STATUS_OK;
+    bind(next, params + 1);
+    bind(now, params + 1 + COLUMNS);
     status = db_queue(db, DB_BIND_ALL(SQL_CONSUMER_SET_FINGERPRINT, params), 1,
                       -1, diag);
-    if (status == STATUS_OK) {
-        row->has_fingerprint = true;
-        memcpy(row->fingerprint, text, strlen(text) + 1);
-    }
+    if (status == STATUS_OK)
+        row->fingerprint = *next;
     return status;
 }
 
@@ -233,10 +264,11 @@ enum status registry_fingerprint_set(struct db *db, struct consumer_row *row,
  * because the read models belong to it. */
 static enum status set_declaration(struct db *db, struct consumer_row *row,
                                    const struct fingerprint *declared,
-                                   const char *text, struct diag *diag)
+                                   const struct stored_fingerprint *next,
+                                   struct diag *diag)
 {
     char version[DIGEST_LEN + 1];
-    enum status status = registry_fingerprint_set(db, row, text, diag);
+    enum status status = registry_fingerprint_set(db, row, next, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -248,10 +280,10 @@ enum status registry_fingerprint_accept(struct db *db, struct consumer_row *row,
                                         const struct fingerprint *declared,
                                         struct diag *diag)
 {
-    char text[FINGERPRINT_MAX + 1];
+    struct stored_fingerprint next = row->fingerprint;
 
-    fingerprint_accept(registry_fingerprint(row), declared, text);
-    return set_declaration(db, row, declared, text, diag);
+    fingerprint_accept(&next, declared);
+    return set_declaration(db, row, declared, &next, diag);
 }
 
 enum status registry_fingerprint_rebuild(struct db *db,
@@ -259,10 +291,10 @@ enum status registry_fingerprint_rebuild(struct db *db,
                                          const struct fingerprint *declared,
                                          struct diag *diag)
 {
-    char text[FINGERPRINT_MAX + 1];
+    struct stored_fingerprint next = row->fingerprint;
 
-    fingerprint_rebuild(registry_fingerprint(row), declared, text);
-    return set_declaration(db, row, declared, text, diag);
+    fingerprint_rebuild(&next, declared);
+    return set_declaration(db, row, declared, &next, diag);
 }
 
 enum status registry_rebuilt(struct db *db, const struct consumer_row *row,

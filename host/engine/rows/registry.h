@@ -8,6 +8,7 @@
 #include "base/uuid.h"
 #include "driver/db/db.h"
 #include "engine/rows/fingerprint.h"
+#include "store/schema/names.h"
 
 /** The states of a consumer. RUNNING is stored as NULL. */
 enum consumer_state {
@@ -35,9 +36,6 @@ struct consumer_name {
     const char *name;
 };
 
-/* The column holds any 255 characters, of up to four bytes each. */
-#define CONSUMER_FINGERPRINT_SIZE (4 * FINGERPRINT_MAX + 1)
-
 struct consumer_row {
     bool exists;
     char id[UUID_TEXT_LEN + 1];
@@ -45,8 +43,9 @@ struct consumer_row {
     enum halt_reason halt_reason;
     int64_t epoch; /* 0: never rebuilt (NULL) */
     int64_t state_since;
-    bool has_fingerprint; /* false: the column is NULL */
-    char fingerprint[CONSUMER_FINGERPRINT_SIZE];
+    /* registry_states leaves these empty. */
+    struct stored_fingerprint fingerprint;
+    char saga_table[TABLE_NAME_MAX + 1]; /* see model/saga/saga_table.h */
 };
 
 const char *consumer_state_word(enum consumer_state state); /* "RUNNING" ... */
@@ -82,8 +81,14 @@ enum status registry_subscribe(struct db *db, const struct consumer_name *name,
                                struct consumer_row *row,
                                struct diag *diag) MUST_CHECK;
 
-/** Returns the stored fingerprint, or TEXT_NONE. */
-struct text registry_fingerprint(const struct consumer_row *row);
+/** Reads the four digests and old_digests, which start at `column`. The rest
+ * of the result is empty. */
+struct stored_fingerprint registry_take_digests(struct db_rows *row,
+                                                size_t column);
+
+/** Also reads the four former digests and the note, which follow those. */
+struct stored_fingerprint registry_take_fingerprint(struct db_rows *row,
+                                                    size_t column);
 
 /** Compares `declared` with the stored fingerprint. */
 enum fingerprint_verdict registry_verdict(const struct consumer_row *row,
@@ -115,10 +120,10 @@ enum status registry_set_state(struct db *db, const struct consumer_row *row,
                                enum halt_reason reason, int64_t now_us,
                                struct diag *diag) MUST_CHECK;
 
-/** Queues the write of a fingerprint's text, and leaves the owner unchanged.
+/** Queues the write of a fingerprint, and leaves the owner unchanged.
  * CONFLICT as for registry_fingerprint_accept. */
 enum status registry_fingerprint_set(struct db *db, struct consumer_row *row,
-                                     const char *text,
+                                     const struct stored_fingerprint *next,
                                      struct diag *diag) MUST_CHECK;
 
 #endif

@@ -524,7 +524,7 @@ static const char *needless(const struct consumer *c,
                             const struct rebuild_terms *terms)
 {
     enum fingerprint_verdict verdict = fingerprint_compare(
-                                           registry_fingerprint(&c->row),
+                                           &c->row.fingerprint,
                                            c->declaration.fingerprint)
                                            .verdict;
 
@@ -551,7 +551,7 @@ static enum status hold(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct fingerprint unfinished = *c->declaration.fingerprint;
-    char text[FINGERPRINT_MAX + 1];
+    struct stored_fingerprint next = c->row.fingerprint;
     enum status status = registry_set_state(env->db, &c->row, CONSUMER_HALTED,
                                             HALT_DECLARATION_CHANGED,
                                             clock_now(env->clock), diag);
@@ -559,8 +559,8 @@ static enum status hold(struct consumer *c, struct diag *diag)
     strcpy(unfinished.part[FINGERPRINT_SHAPE], "unfinished");
     if (status != STATUS_OK)
         return status;
-    fingerprint_accept(registry_fingerprint(&c->row), &unfinished, text);
-    return registry_fingerprint_set(env->db, &c->row, text, diag);
+    fingerprint_accept(&next, &unfinished);
+    return registry_fingerprint_set(env->db, &c->row, &next, diag);
 }
 
 /* Undoes `hold`, unless another process has changed the row. */
@@ -568,15 +568,12 @@ static enum status release(struct consumer *c,
                            const struct consumer_row *before, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    const struct db_value params[] = {
-        db_string(before->id), db_text_value(registry_fingerprint(before)),
-        db_text_value(registry_fingerprint(&c->row))};
+    struct consumer_row held = c->row;
     enum status status = checkpoint_lock_all(env->db, before->id, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(env->db,
-                          DB_BIND_ALL(SQL_CONSUMER_SET_FINGERPRINT, params), 1,
-                          -1, diag);
+        status = registry_fingerprint_set(env->db, &held, &before->fingerprint,
+                                          diag);
     if (status != STATUS_OK)
         return status;
     return registry_set_state(env->db, before, before->state,

@@ -88,7 +88,7 @@ static enum status finish(struct consumer *c, struct buffer *after, bool *read,
     c->replay.incomplete = replay.incomplete;
     status = sweep(c, after, more, diag);
     if (status == STATUS_OK && !*more &&
-        fingerprint_was_replaced(registry_fingerprint(&c->row)))
+        fingerprint_was_replaced(&c->row.fingerprint))
         status = compaction_expire_tombstones(env->db, env->names, c->name.name,
                                               diag);
     for (size_t i = 0; status == STATUS_OK && !*more && i < c->sources.count;

@@ -116,16 +116,17 @@ static enum status carry_fingerprints(struct application *from,
         const struct consumer_name name = {declaration_consumer_type(&list[i]),
                                            list[i].name};
         const struct declaration *before;
-        char text[FINGERPRINT_MAX + 1];
+        struct stored_fingerprint next;
         struct consumer_row row = {.exists = false};
 
         if (declared_consumer_find(from, list[i].name, &before, NULL) ==
             STATUS_OK)
             status = registry_read(to->db, &name, &row, diag);
-        if (status == STATUS_OK && row.exists && row.has_fingerprint &&
-            fingerprint_rename(registry_fingerprint(&row), &before->fingerprint,
-                               &list[i].fingerprint, text))
-            status = registry_fingerprint_set(to->db, &row, text, diag);
+        next = row.fingerprint;
+        if (status == STATUS_OK && row.exists &&
+            fingerprint_rename(&next, &before->fingerprint,
+                               &list[i].fingerprint))
+            status = registry_fingerprint_set(to->db, &row, &next, diag);
     }
     return status;
 }

@@ -235,7 +235,7 @@ static const char *find_outdated(struct application *app,
                 STATUS_OK &&
             registry_read(app->db, &name, &row, &ignored) == STATUS_OK &&
             row.exists &&
-            fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
+            fingerprint_compare(&row.fingerprint, &d->fingerprint)
                 .part[FINGERPRINT_SHAPE])
             return name.name;
     }

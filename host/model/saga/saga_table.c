@@ -5,7 +5,7 @@
 
 struct placement {
     struct consumer_row row;
-    char from[FINGERPRINT_MAX + 1];
+    char from[TABLE_NAME_MAX + 1];
     const char *to;
     bool differs;
 };
@@ -31,8 +31,9 @@ enum status saga_table_catalogs(struct catalog *catalog, const char *dialect,
 struct text saga_table_of(const struct consumer_row *row,
                           const struct names *names)
 {
-    return row->has_fingerprint ? text_of(row->fingerprint)
-                                : text_of(names->table[TABLE_SAGA_INSTANCES]);
+    return text_of(row->saga_table[0] != '\0'
+                       ? row->saga_table
+                       : names->table[TABLE_SAGA_INSTANCES]);
 }
 
 static enum status locate(struct db *db, const struct names *names,

@@ -1,9 +1,8 @@
 /*
  * Saga table -- keeps a saga's instances in the table that schema.sagas names.
- * A saga has no fingerprint, so the fingerprint column of its consumer row
- * records the table in use; NULL means the shared table. A move raises the
- * consumer's epoch, which makes other hosts compare the recorded table with
- * their configuration.
+ * CONSUMERS.saga_table records the table in use; NULL means the shared table. A
+ * move raises the consumer's epoch, which makes other hosts compare the
+ * recorded table with their configuration.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_TABLE_H
 #define HOST_MODEL_SAGA_SAGA_TABLE_H

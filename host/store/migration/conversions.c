@@ -9,6 +9,7 @@ static const struct {
     {"301-deadline-classes", convert_failure_class},
     {"310-message-traces", convert_stack_trace},
     {"311-deadline-traces", convert_stack_trace},
+    {"320-fingerprints", convert_fingerprint},
     {NULL, NULL},
 };
 

@@ -27,5 +27,6 @@ conversion_fn *conversions_find(const char *step);
 conversion_fn convert_saga_steps;
 conversion_fn convert_failure_class;
 conversion_fn convert_stack_trace;
+conversion_fn convert_fingerprint;
 
 #endif

@@ -9,6 +9,7 @@ static const struct {
     enum table_id table;
     const char *column;
 } RETIRED_COLUMNS[] = {
+    {TABLE_CONSUMERS, "declaration_fingerprint"},
     {TABLE_COUNT, NULL},
 };
 

@@ -30,7 +30,7 @@ dialect.only("postgres", function(database)
     end
 
     local function is_recorded()
-      return app.db:value "SELECT declaration_fingerprint FROM CONSUMERS WHERE consumer_name = 'p'":find ",%+" ~= nil
+      return app:count "CONSUMERS WHERE consumer_name = 'p' AND other_code_at IS NOT NULL" == 1
     end
 
     local function await_rows(host, count)

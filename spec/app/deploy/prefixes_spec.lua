@@ -38,7 +38,7 @@ dialect.each(function(database)
     end
 
     it("starts beside a table that only resembles CONSUMERS", function()
-      app.db:execute "CREATE TABLE copied (declaration_fingerprint VARCHAR(9))"
+      app.db:execute "CREATE TABLE copied (halt_reason VARCHAR(9))"
       assert.not_matches("same tables", start("a_", KEYED:format "sums"))
     end)
   end)

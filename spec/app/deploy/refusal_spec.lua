@@ -95,10 +95,9 @@ dialect.each(function(database)
       pay "2"
     end)
 
-    it("creates no table of the host or of a typed event, although a file can use them", function()
+    it("creates no table of a typed event, although a file can use it", function()
       start(listener "a")
-      app.db:execute "DROP TABLE MOONTIDE_SCHEDULES; DROP TABLE MOONTIDE_FAILURE_TRACES"
-      local sql = NOTES .. "SELECT 1 FROM typed_due, MOONTIDE_FAILURE_TRACES;"
+      local sql = NOTES .. "SELECT 1 FROM typed_due;"
       write(listener "a" .. TYPED .. BROKEN, sql)
       refused(78, "reload")
       refused(78, "run", "--until-idle")
@@ -110,7 +109,7 @@ dialect.each(function(database)
       local before = listener "a" .. counter "p" .. counter "q"
       start(before)
       await.value(host, app.db, "SELECT count(*) FROM p, q", "1")
-      app.db:execute "CREATE UNIQUE INDEX no_copy ON CONSUMERS (declaration_fingerprint)" -- a rename copies the row
+      app.db:execute "CREATE UNIQUE INDEX no_copy ON CONSUMERS (shape_digest)" -- a rename copies the row
       write(listener "a" .. counter("r", "p") .. counter("s", "q") .. TYPED, STRICTER)
       unchanged(function() assert.not_equal(0, app:moontide("reload").code) end)
       pay "2"

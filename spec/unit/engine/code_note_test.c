@@ -2,37 +2,43 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
-#include <stdio.h>
 
 #include <cmocka.h>
 
-static bool is_same(const char *before, const char *now)
+/* A note below 0 is not set. */
+static struct consumer_row row_of(char code, char former, int64_t note)
 {
-    struct consumer_row a = {.has_fingerprint = true}, b = a;
+    struct consumer_row row = {.fingerprint = {.part = {"s", "k", "t", {code}},
+                                               .former = {{former}},
+                                               .has_note = note >= 0,
+                                               .note = note}};
 
-    (void)snprintf(a.fingerprint, sizeof(a.fingerprint), "%s", before);
-    (void)snprintf(b.fingerprint, sizeof(b.fingerprint), "%s", now);
-    return code_note_is_same(&a, &b);
+    return row;
+}
+
+static bool is_same(struct consumer_row before, struct consumer_row now)
+{
+    return code_note_is_same(&before, &now);
 }
 
 /* An activation can set the note after its own host has read the row. */
 static void a_new_note_is_no_change(void **state)
 {
     (void)state;
-    assert_true(is_same("s,k,t,c", "s,k,t,c"));
-    assert_true(is_same("s,k,t,c", "s,k,t,c;-,-,-,+7"));
-    assert_true(is_same("s,k,t,c;s,k,u,d", "s,k,t,c;s,k,u,+7"));
-    assert_true(is_same("s,k,t,c;-,-,-,+7", "s,k,t,c;-,-,-,+12"));
+    assert_true(is_same(row_of('c', 0, -1), row_of('c', 0, -1)));
+    assert_true(is_same(row_of('c', 0, -1), row_of('c', 0, 7)));
+    assert_true(is_same(row_of('c', 's', -1), row_of('c', 's', 7)));
+    assert_true(is_same(row_of('c', 0, 7), row_of('c', 0, 12)));
 }
 
 static void a_rebuild_is_a_change(void **state)
 {
     (void)state;
-    assert_false(is_same("s,k,t,c;-,-,-,+7", "s,k,t,c"));
-    assert_false(is_same("s,k,t,c;s,k,u,+7", "s,k,t,c;s,k,u,-"));
-    assert_false(is_same("s,k,t,c", "s,k,t,d;s,k,t,c"));
-    assert_false(is_same("s,k,t,c", "s,k,t,d;s,k,t,+7"));
-    assert_false(is_same("s,k,t,c", "s,k,t,c;s,k,t,+7"));
+    assert_false(is_same(row_of('c', 0, 7), row_of('c', 0, -1)));
+    assert_false(is_same(row_of('c', 's', 7), row_of('c', 's', -1)));
+    assert_false(is_same(row_of('c', 0, -1), row_of('d', 's', -1)));
+    assert_false(is_same(row_of('c', 0, -1), row_of('d', 's', 7)));
+    assert_false(is_same(row_of('c', 0, -1), row_of('c', 's', 7)));
 }
 
 int main(void)

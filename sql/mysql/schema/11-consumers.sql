@@ -1,6 +1,11 @@
 -- Consumers and what each of them has done. The other three tables reference
 -- a consumer by its id, so its rows go in the order skipped, undelivered,
 -- checkpoints, consumer.
+--
+-- The digests identify a projection's declaration, and the former digests the
+-- one from before its last rebuild. old_digests: an earlier release may have
+-- computed them. other_code_at: the sum of the checkpoints when other code was
+-- deployed. saga_table: the table of a saga's instances, unless it is shared.
 CREATE TABLE IF NOT EXISTS ${consumers_table} (
     id                      CHAR(36) CHARACTER SET ascii COLLATE ascii_bin NOT NULL PRIMARY KEY,
     consumer_type           VARCHAR(32) NOT NULL,
@@ -8,8 +13,18 @@ CREATE TABLE IF NOT EXISTS ${consumers_table} (
     state                   VARCHAR(16),
     halt_reason             VARCHAR(32),
     epoch                   BIGINT,
-    declaration_fingerprint VARCHAR(255),
     state_since             DATETIME(6) NOT NULL,
+    sources_digest          VARCHAR(31),
+    key_digest              VARCHAR(31),
+    shape_digest            VARCHAR(31),
+    code_digest             VARCHAR(31),
+    old_digests             TINYINT(1) NOT NULL DEFAULT 0,
+    former_sources_digest   VARCHAR(31),
+    former_key_digest       VARCHAR(31),
+    former_shape_digest     VARCHAR(31),
+    former_code_digest      VARCHAR(31),
+    other_code_at           BIGINT,
+    saga_table              VARCHAR(63),
     CONSTRAINT uq_${consumers_table} UNIQUE (consumer_type, consumer_name)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;

@@ -1,6 +1,11 @@
 -- Consumers and what each of them has done. The other three tables reference
 -- a consumer by its id, so its rows go in the order skipped, undelivered,
 -- checkpoints, consumer.
+--
+-- The digests identify a projection's declaration, and the former digests the
+-- one from before its last rebuild. old_digests: an earlier release may have
+-- computed them. other_code_at: the sum of the checkpoints when other code was
+-- deployed. saga_table: the table of a saga's instances, unless it is shared.
 CREATE TABLE IF NOT EXISTS ${consumers_table} (
     id                      UUID         NOT NULL PRIMARY KEY,
     consumer_type           VARCHAR(32)  COLLATE "C" NOT NULL,
@@ -8,8 +13,18 @@ CREATE TABLE IF NOT EXISTS ${consumers_table} (
     state                   VARCHAR(16)  COLLATE "C",
     halt_reason             VARCHAR(32)  COLLATE "C",
     epoch                   BIGINT,
-    declaration_fingerprint VARCHAR(255) COLLATE "C",
     state_since             TIMESTAMPTZ  NOT NULL,
+    sources_digest          VARCHAR(31)  COLLATE "C",
+    key_digest              VARCHAR(31)  COLLATE "C",
+    shape_digest            VARCHAR(31)  COLLATE "C",
+    code_digest             VARCHAR(31)  COLLATE "C",
+    old_digests             BOOLEAN      NOT NULL DEFAULT FALSE,
+    former_sources_digest   VARCHAR(31)  COLLATE "C",
+    former_key_digest       VARCHAR(31)  COLLATE "C",
+    former_shape_digest     VARCHAR(31)  COLLATE "C",
+    former_code_digest      VARCHAR(31)  COLLATE "C",
+    other_code_at           BIGINT,
+    saga_table              VARCHAR(63)  COLLATE "C",
     CONSTRAINT uq_${consumers_table} UNIQUE (consumer_type, consumer_name)
 );
 

@@ -1,6 +1,11 @@
 -- Consumers and what each of them has done. The other three tables reference
 -- a consumer by its id, so its rows go in the order skipped, undelivered,
 -- checkpoints, consumer.
+--
+-- The digests identify a projection's declaration, and the former digests the
+-- one from before its last rebuild. old_digests: an earlier release may have
+-- computed them. other_code_at: the sum of the checkpoints when other code was
+-- deployed. saga_table: the table of a saga's instances, unless it is shared.
 CREATE TABLE IF NOT EXISTS ${consumers_table} (
     id                      TEXT NOT NULL PRIMARY KEY,
     consumer_type           TEXT NOT NULL CHECK (length(consumer_type) <= 32),
@@ -8,9 +13,18 @@ CREATE TABLE IF NOT EXISTS ${consumers_table} (
     state                   TEXT CHECK (length(state) <= 16),
     halt_reason             TEXT CHECK (length(halt_reason) <= 32),
     epoch                   INTEGER,
-    declaration_fingerprint TEXT
-        CHECK (length(declaration_fingerprint) <= 255),
     state_since             TEXT NOT NULL,
+    sources_digest          TEXT CHECK (length(sources_digest) <= 31),
+    key_digest              TEXT CHECK (length(key_digest) <= 31),
+    shape_digest            TEXT CHECK (length(shape_digest) <= 31),
+    code_digest             TEXT CHECK (length(code_digest) <= 31),
+    old_digests             INTEGER NOT NULL DEFAULT 0 CHECK (old_digests IN (0, 1)),
+    former_sources_digest   TEXT CHECK (length(former_sources_digest) <= 31),
+    former_key_digest       TEXT CHECK (length(former_key_digest) <= 31),
+    former_shape_digest     TEXT CHECK (length(former_shape_digest) <= 31),
+    former_code_digest      TEXT CHECK (length(former_code_digest) <= 31),
+    other_code_at           INTEGER,
+    saga_table              TEXT CHECK (length(saga_table) <= 63),
     CONSTRAINT uq_${consumers_table} UNIQUE (consumer_type, consumer_name)
 ) STRICT;
 

@@ -162,28 +162,28 @@ static enum status keep_read_models(struct activations *all,
     const struct declaration *d = activation->declaration;
     const struct consumer_name name = name_of(d);
     const struct type_change change = types_of(all, activation);
-    char text[FINGERPRINT_MAX + 1];
+    struct stored_fingerprint next;
     struct fingerprint before;
     struct consumer_row row;
     enum type_scan_answer conflict = TYPE_SCAN_ABSENT;
     enum status status = registry_read(app->db, &name, &row, diag);
 
     if (status != STATUS_OK ||
-        fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
-                .verdict != FINGERPRINT_CHANGED)
+        fingerprint_compare(&row.fingerprint, &d->fingerprint).verdict !=
+            FINGERPRINT_CHANGED)
         return status;
     if (!added_sources_explain(&change, &row, &before))
         status = type_change_find_conflict(&change, &row, all->scan, &before,
                                            &conflict, diag);
     if (status != STATUS_OK)
         return status;
+    next = row.fingerprint;
     if (conflict != TYPE_SCAN_ABSENT ||
-        !fingerprint_rename(registry_fingerprint(&row), &before,
-                            &d->fingerprint, text))
+        !fingerprint_rename(&next, &before, &d->fingerprint))
         return diag_set(diag, STATUS_CONFLICT,
                         "projection '%s' has passed an event of a changed type",
                         d->name);
-    return registry_fingerprint_set(app->db, &row, text, diag);
+    return registry_fingerprint_set(app->db, &row, &next, diag);
 }
 
 /* Only hosts that still run have passed the latest events, except reserved

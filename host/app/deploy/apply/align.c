@@ -125,7 +125,7 @@ enum status align_for_accept(struct application *app,
 
     if (status != STATUS_OK)
         return status;
-    change = fingerprint_compare(registry_fingerprint(row), &d->fingerprint);
+    change = fingerprint_compare(&row->fingerprint, &d->fingerprint);
     status = totals_check(app, d, row, &change, diag);
     if (status != STATUS_OK || !change.part[FINGERPRINT_KEY])
         return status;

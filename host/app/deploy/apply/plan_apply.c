@@ -112,34 +112,34 @@ static enum status remove_unused_note(struct db *db, struct consumer_row *row,
     return unused ? code_note_clear(db, row, diag) : status;
 }
 
+/* Stores the current digests of a declaration that has not changed. */
+static enum status renew_digests(const struct plan *plan,
+                                 const struct declaration *d,
+                                 struct consumer_row *row, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct stored_fingerprint next = row->fingerprint;
+
+    fingerprint_renew(&next, &d->fingerprint);
+    if (own_code_explains(manifest_get(&plan->previous, d->name, OWN_CODE_KEY),
+                          d, &next, &arena))
+        fingerprint_accept(&next, &d->fingerprint);
+    arena_free(&arena);
+    return registry_fingerprint_set(plan->app->db, row, &next, diag);
+}
+
 static enum status note_code(const struct plan *plan,
                              const struct declaration *d, struct diag *diag)
 {
     struct application *app = plan->app;
-    struct arena arena = ARENA_EMPTY;
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     struct consumer_row row;
-    char renewed[FINGERPRINT_MAX + 1];
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
         status = registry_read(app->db, &name, &row, diag);
-    /* 0.5.0 halts for an earlier hash of the key, and would do so again after
-     * a rollback. Otherwise the hash stays, for the release that stored it. */
-    if (status == STATUS_OK && row.state == CONSUMER_HALTED &&
-        row.halt_reason == HALT_DECLARATION_CHANGED &&
-        registry_verdict(&row, &d->fingerprint) != FINGERPRINT_CHANGED &&
-        fingerprint_renew_key(registry_fingerprint(&row), &d->fingerprint,
-                              renewed))
-        status = registry_fingerprint_set(app->db, &row, renewed, diag);
-    if (status == STATUS_OK &&
-        own_code_explains(manifest_get(&plan->previous, d->name, OWN_CODE_KEY),
-                          d, registry_fingerprint(&row), &arena)) {
-        fingerprint_accept(registry_fingerprint(&row), &d->fingerprint,
-                           renewed);
-        status = registry_fingerprint_set(app->db, &row, renewed, diag);
-    }
-    arena_free(&arena);
+    if (status == STATUS_OK)
+        status = renew_digests(plan, d, &row, diag);
     if (status == STATUS_OK)
         status = code_note_deploy(app->db, &row, &d->fingerprint, diag);
     if (status == STATUS_OK)

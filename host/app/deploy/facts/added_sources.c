@@ -26,12 +26,13 @@ bool added_sources_explain(const struct type_change *change,
             was_read(change->former, d->sources[i]))
             kept[was.nsources++] = d->sources[i];
     if (was.nsources == 0 || was.nsources == d->nsources ||
-        !row->has_fingerprint || row->state == CONSUMER_REBUILDING)
+        !fingerprint_is_stored(&row->fingerprint) ||
+        row->state == CONSUMER_REBUILDING)
         return false;
     was.source = kept[0];
     fingerprint_compute_sources(&was);
     *before = was.fingerprint;
-    return fingerprint_compare(registry_fingerprint(row), before).verdict !=
+    return fingerprint_compare(&row->fingerprint, before).verdict !=
            FINGERPRINT_CHANGED;
 }
 

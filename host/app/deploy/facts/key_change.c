@@ -348,7 +348,7 @@ static enum status keeps_rows(const struct key_change *change, bool *keeps,
     struct shadow shadow = shadow_step_of(change->app, d->name);
     enum status status = shadow_read(&shadow, diag);
     const struct fingerprint_change stored = fingerprint_compare(
-        registry_fingerprint(&shadow.live), &d->fingerprint);
+        &shadow.live.fingerprint, &d->fingerprint);
     const bool changed = stored.verdict == FINGERPRINT_CHANGED;
 
     *keeps = status == STATUS_OK && !side_by_side_defers(&shadow, d) &&

@@ -42,7 +42,8 @@ const char *own_code_version(const char *entry, const struct declaration *d,
 }
 
 bool own_code_explains(const char *entry, const struct declaration *d,
-                       struct text stored, struct arena *arena)
+                       const struct stored_fingerprint *stored,
+                       struct arena *arena)
 {
     const struct text *parts = read_same(entry, d, arena);
     struct fingerprint former = d->fingerprint;

@@ -23,6 +23,7 @@ const char *own_code_version(const char *entry, const struct declaration *d,
 
 /** Whether `stored` is the fingerprint of such scripts, and not that of `d`. */
 bool own_code_explains(const char *entry, const struct declaration *d,
-                       struct text stored, struct arena *arena);
+                       const struct stored_fingerprint *stored,
+                       struct arena *arena);
 
 #endif

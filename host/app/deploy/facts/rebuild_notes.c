@@ -19,8 +19,8 @@ static enum status read_dropped(const struct state_table *state,
     size_t count;
     enum status status;
 
-    (void)snprintf(key, sizeof(key), MANIFEST_TYPES "%.*s",
-                   (int)strcspn(row->fingerprint, ","), row->fingerprint);
+    (void)snprintf(key, sizeof(key), MANIFEST_TYPES "%s",
+                   row->fingerprint.part[FINGERPRINT_SOURCES]);
     status = manifest_read_entry(state, d->name, key, arena, &entry, diag);
     if (status != STATUS_OK || entry == NULL)
         return status;
@@ -82,7 +82,8 @@ enum status rebuild_notes_read(struct application *app, const char *consumer,
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
         status = registry_read(app->db, &name, &row, diag);
-    if (status == STATUS_OK && row.exists && row.has_fingerprint &&
+    if (status == STATUS_OK && row.exists &&
+        fingerprint_is_stored(&row.fingerprint) &&
         registry_verdict(&row, &d->fingerprint) != FINGERPRINT_EQUAL) {
         status = read_dropped(&state, d, &row, arena, notes, diag);
         if (status == STATUS_OK)

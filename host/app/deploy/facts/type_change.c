@@ -133,7 +133,7 @@ enum status type_change_find_conflict(const struct type_change *change,
         if (declaration_reads(d, type) != declaration_reads(&was, type))
             differ[count++] = type;
     }
-    if (count == 0 || !row->has_fingerprint ||
+    if (count == 0 || !fingerprint_is_stored(&row->fingerprint) ||
         registry_verdict(row, before) == FINGERPRINT_CHANGED)
         return STATUS_OK;
     *conflict = TYPE_SCAN_ABSENT;

@@ -31,17 +31,18 @@ static enum status take_consumer(void *arg, struct db_rows *row,
                                  struct diag *diag)
 {
     const struct search *s = arg;
+    const struct stored_fingerprint stored = registry_take_digests(row, 7);
     size_t count;
     const struct declaration *list = script_declarations(s->plan->script,
                                                          &count);
 
     (void)diag;
-    if (db_is_null(row, 7))
+    if (!fingerprint_is_stored(&stored))
         return STATUS_OK;
     for (const struct declaration *d = list; d < list + count; d++)
         if (declaration_is_projection(d) &&
             (d->kind == DECLARATION_PROJECTION || d->tables_file != NULL) &&
-            !fingerprint_compare(db_get_text(row, 7), &d->fingerprint)
+            !fingerprint_compare(&stored, &d->fingerprint)
                  .part[FINGERPRINT_SHAPE])
             plan_add(
                 s->plan, CHANGE_SHARED_TABLE, d->name,
@@ -96,7 +97,7 @@ enum status plan_prefixes(struct plan *plan, struct diag *diag)
     if (plan->app->settings->names.prefix[0] == '\0')
         return STATUS_OK;
     status = read_rows(&s, db_sql_of(plan->app->db, SQL_ERASURE_TABLES),
-                       "declaration_fingerprint", take_table, diag);
+                       "halt_reason", take_table, diag);
     for (; status == STATUS_OK && s.at < s.count; s.at++)
         status = compare(&s, diag);
     return status;

@@ -83,7 +83,7 @@ static enum status judge_projection(struct plan_projection *s,
     const struct declaration *d = s->d;
     const struct consumer_row *row = &shadow->live;
     const struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(row), &stored->fingerprint);
+        &row->fingerprint, &stored->fingerprint);
     const enum declared_action action = declared_decide((struct declared_case){
         .change = &change,
         .rebuild_on_change = d->rebuild_on_change && !waits(row)});

@@ -70,7 +70,7 @@ enum status live_fields_adapt(struct application *app,
         return STATUS_OK;
     status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK &&
-        fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
+        fingerprint_compare(&row.fingerprint, &d->fingerprint)
             .part[FINGERPRINT_SHAPE])
         status = db_describe_table(app->db, d->table, arena, &table, &exists,
                                    diag);

@@ -18,20 +18,19 @@
 #define INTERVAL_MAX_US (INT64_C(1) << 17)
 
 static void compare_declaration(struct read_progress *progress,
-                                struct text stored)
+                                struct db_rows *row)
 {
+    const struct stored_fingerprint stored = registry_take_digests(row, 5);
     const struct fingerprint_change change = fingerprint_compare(
-        stored, &progress->declaration->fingerprint);
-    const char *end = memchr(stored.data, ',', stored.len);
+        &stored, &progress->declaration->fingerprint);
 
     progress->same_shape = !change.part[FINGERPRINT_SHAPE];
     progress->other_key = change.part[FINGERPRINT_KEY];
     progress->may_raise = progress->declaration->stable_key &&
                           !progress->other_key;
-    if (end != NULL &&
-        (progress->other_key || change.part[FINGERPRINT_SOURCES]))
-        (void)snprintf(progress->other_sources, sizeof(progress->other_sources),
-                       "%.*s", (int)(end - stored.data), stored.data);
+    if (progress->other_key || change.part[FINGERPRINT_SOURCES])
+        memcpy(progress->other_sources, stored.part[FINGERPRINT_SOURCES],
+               sizeof(progress->other_sources));
 }
 
 static enum status take_partition(void *arg, struct db_rows *row,
@@ -54,7 +53,7 @@ static enum status take_partition(void *arg, struct db_rows *row,
                        text_equal(db_get_text(row, 2), TEXT_LITERAL("PAUSED"));
     progress->undelivered = db_get_bool(row, 4);
     if (p == 0 && !db_is_null(row, 5))
-        compare_declaration(progress, db_get_text(row, 5));
+        compare_declaration(progress, row);
     return STATUS_OK;
 }
 

@@ -146,7 +146,7 @@ static enum status read_progress(struct walk *w, struct diag *diag)
         db_string(r->row.id), db_string(r->sources->topic),
         db_text_value(h->key), db_integer(partition)};
     struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(&r->row), &h->declaration->fingerprint);
+        &r->row.fingerprint, &h->declaration->fingerprint);
     bool changed = change.verdict == FINGERPRINT_CHANGED ||
                    change.part[FINGERPRINT_CODE];
     enum status status;

@@ -2,7 +2,6 @@
 
 #include "driver/db/shape.h"
 #include "engine/rows/checkpoint.h"
-#include "engine/rows/code_note.h"
 #include "engine/rows/lost_history.h"
 #include "feature/erasure/erasure_applied.h"
 #include "feature/erasure/models/erasure_models.h"
@@ -283,7 +282,7 @@ static enum status check(struct erasure_fold *fold,
 static bool has_other_code(const struct declaration *d,
                            const struct consumer_row *row)
 {
-    return code_note_is_set(text_of(row->fingerprint)) ||
+    return row->fingerprint.has_note ||
            registry_verdict(row, &d->fingerprint) > FINGERPRINT_NEW;
 }
 
