@@ -162,6 +162,33 @@ dialect.each(function(database)
   end)
 end)
 
+describe("a dead letter that 0.7.0 has exported", function()
+  it("restores the revision and the flags of steps into their columns", function()
+    local rig = kit.start(require "spec.support.dialect_sqlite", SECOND)
+    finally(function() rig:close() end)
+    local id, at = "01a2f868-9e59-7c18-8977-d2c15d81f58", "2026-01-09T03:05:35.000000Z"
+    local function step(round, state, reason)
+      return { id = id .. round, instance_id = id .. 0, saga_type = "order", saga_id = "A", step_no = 1,
+        step_name = "pay", round = round, state = state, command_id = id .. round, sends = 1, compensation_sends = 0,
+        failure_reason = reason, sent_at = at, updated_at = at }
+    end
+    rig.host:reproduce { consumer = "order", attempt = 1, topic = "event-store", key = "A",
+      message = { type = "Seen", payload = '{"id":"A"}', revision = 0, id = id .. 9, occurred_at = at, key = "A",
+        aggregate_type = "t", aggregate_id = "A", position = 2, sequence = 1 },
+      tables = {
+        { name = "MOONTIDE_SAGA_REVISIONS", { instance_id = id .. 0, revision = 1 } },
+        { name = "SAGA_INSTANCES",
+          { id = id .. 0, saga_type = "order", saga_id = "A", state_json = '{"total":700}', version = 1 } },
+        { name = "SAGA_STEPS", step(1, "SKIPPED", "[operator: fresh " .. at .. "] replaced by round 2; declined later"),
+          step(2, "SENT", "cancellation requested") },
+      } }
+    local shown = rig.host:call("sagas.show", { type = "order", id = "A" })
+    assert.same({ 700, "REPLACED", "replaced by round 2; declined later" },
+      { shown.data.total, shown.steps[1].state, shown.steps[1].failure_reason })
+    assert.equal(2, rig:value "SELECT round AS value FROM SAGA_STEPS WHERE cancel_requested = 1")
+  end)
+end)
+
 describe("saga:restore", function()
   it("starts from an old state, or replaces the current one", function()
     local rig = kit.start(require "spec.support.dialect_sqlite", THIRD)
