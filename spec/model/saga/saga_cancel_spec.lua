@@ -50,6 +50,15 @@ dialect.each(function(database)
       assert.equal("Pay Void", order:sent())
     end)
 
+    it("forgets the failure of an order that is given again", function()
+      order:call "cancel"
+      rig:query [[UPDATE SAGA_DEADLINES SET status = 'DEAD_LETTER', next_retry_at = NULL, failure_reason = 'error: no',
+        failure_class = 'error', stack_trace = 'a.lua:1' WHERE name = 'moontide:cancel']]
+      order:call "cancel"
+      assert.same({ { status = "PENDING" } }, rig:query [[SELECT status, failure_reason, failure_class, stack_trace
+        FROM SAGA_DEADLINES WHERE name = 'moontide:cancel']])
+    end)
+
     it("refuses other orders only while the cancellation is pending", function()
       order:call "cancel"
       refused("has a pending cancellation", "retry")

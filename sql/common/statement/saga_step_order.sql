@@ -5,5 +5,5 @@
 UPDATE ${saga_deadlines_table}
    SET id = ?4::text::uuid, payload_json = ?5::text, due_at = ?6::timestamptz,
        next_retry_at = ?6::timestamptz, status = 'PENDING', attempts = 0,
-       failure_reason = NULL
+       failure_reason = NULL, failure_class = NULL, stack_trace = NULL
  WHERE saga_type = ?1::text AND saga_id = ?2::text AND name = ?3::text
