@@ -5,6 +5,9 @@ static const struct {
     conversion_fn *convert;
 } CONVERSIONS[] = {
     {"100-saga-steps", convert_saga_steps},
+    {"210-job-errors", convert_job_errors},
+    {"220-job-traces", convert_stack_trace},
+    {"230-inbox-traces", convert_stack_trace},
     {"300-message-classes", convert_failure_class},
     {"301-deadline-classes", convert_failure_class},
     {"310-message-traces", convert_stack_trace},

@@ -21,10 +21,11 @@ void migration_write(struct migration_page *page, const char *statement,
 /** Memory that lasts until the page is written. */
 struct arena *migration_arena(struct migration_page *page);
 
-/** The function of a step, such as "210-job-counters", or NULL. */
+/** The function of a step, such as "210-job-errors", or NULL. */
 conversion_fn *conversions_find(const char *step);
 
 conversion_fn convert_saga_steps;
+conversion_fn convert_job_errors;
 conversion_fn convert_failure_class;
 conversion_fn convert_stack_trace;
 conversion_fn convert_fingerprint;
