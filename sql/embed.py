@@ -38,9 +38,10 @@ class Part(NamedTuple):
     name: str
     kind: str
     ddl: str
+    blank: str = "NULL"
 
 
-def parts_of(table: str, entry: str) -> list[Part]:
+def parts_of(table: str, entry: str, typed: bool) -> list[Part]:
     """Takes one entry of a CREATE TABLE. A constraint is no part."""
     if index := re.fullmatch(r"INDEX (\S+) (.*)", entry):
         return [Part(table, index[1], "INDEX",
@@ -48,8 +49,12 @@ def parts_of(table: str, entry: str) -> list[Part]:
     if not entry[0].islower():
         return []
     needs_value = "PRIMARY KEY" in entry or ("NOT NULL" in entry and "DEFAULT" not in entry)
-    return [Part(table, entry.split()[0], "COLUMN_WITHOUT_DEFAULT" if needs_value else "COLUMN",
-                 f"ALTER TABLE ${{{table}}} ADD COLUMN {entry}")]
+    name, sql_type = entry.split()[:2]
+    default = re.search(r"DEFAULT ('[^']*'|\d+|TRUE|FALSE)", entry)
+    blank = default[1] if default else "NULL"
+    return [Part(table, name, "COLUMN_WITHOUT_DEFAULT" if needs_value else "COLUMN",
+                 f"ALTER TABLE ${{{table}}} ADD COLUMN {entry}",
+                 f"CAST({blank} AS {sql_type})" if typed else blank)]
 
 
 def split_arguments(text: str | None) -> list[str]:
@@ -177,11 +182,12 @@ class Sources:
     def parts(self, dialect: Dialect) -> list[Part]:
         """Lists the columns and indexes of the scripts, each with the DDL that adds it."""
         found = []
+        typed = "postgres" in dialect.folders or STANDARD in dialect.folders
         for name in self.scripts:
             script = re.sub(r"--.*", "", self.script(dialect, name))
             for table, body in TABLE.findall(script):
                 for entry in re.split(r"\n    (?=\S)", body)[1:]:
-                    found += parts_of(table, " ".join(entry.split()).rstrip(","))
+                    found += parts_of(table, " ".join(entry.split()).rstrip(","), typed)
             found += [Part(match[2], match[1], "INDEX", " ".join(match[0].split()))
                       for match in INDEX.finditer(script)]
         return found
@@ -293,8 +299,9 @@ def c_tables(sources: Sources) -> list[str]:
         lines.append("    {NULL, {NULL, 0}}};")
         lines.append(f"static const struct catalog_part {dialect.name}_parts[] = {{")
         lines += [f'    {{"{part.table}", "{part.name}", CATALOG_{part.kind},'
-                  f" {c_string(part.ddl)}}}," for part in sources.parts(dialect)]
-        lines.append("    {NULL, NULL, CATALOG_COLUMN, NULL}};")
+                  f" {c_string(part.ddl)}, {c_string(part.blank)}}},"
+                  for part in sources.parts(dialect)]
+        lines.append("    {NULL, NULL, CATALOG_COLUMN, NULL, NULL}};")
         lines += c_steps(sources, dialect)
     lines.append("const struct sql_dialect sql_dialects[] = {")
     for name in (dialect.name for dialect in sources.dialects):

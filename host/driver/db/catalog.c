@@ -288,6 +288,24 @@ const struct catalog *catalog_next(const struct catalog *catalog)
     return catalog->next;
 }
 
+void catalog_rewrite(struct catalog *catalog,
+                     void (*fn)(void *arg, struct text sql, struct buffer *out),
+                     void *arg)
+{
+    for (; catalog != NULL; catalog = catalog->next) {
+        for (size_t i = 0; i < SQL_COUNT; i++) {
+            struct buffer out = BUFFER_EMPTY;
+
+            if (catalog->texts[i] == NULL)
+                continue;
+            fn(arg, catalog->statements[i].text, &out);
+            mem_free(catalog->texts[i]);
+            catalog->texts[i] = out.data;
+            catalog->statements[i] = db_sql_make(buffer_text(&out), DB_HOST);
+        }
+    }
+}
+
 const struct db_sql *catalog_sql(const struct catalog *catalog,
                                  enum sql_statement statement)
 {

@@ -41,6 +41,12 @@ const struct catalog *catalog_variant(const struct catalog *catalog,
 /** Iterates from a catalog over its variants; NULL after the last. */
 const struct catalog *catalog_next(const struct catalog *catalog);
 
+/** Replaces each statement, also those of the variants, with the text that `fn`
+ * appends for it. Call it before the catalog is used. */
+void catalog_rewrite(struct catalog *catalog,
+                     void (*fn)(void *arg, struct text sql, struct buffer *out),
+                     void *arg);
+
 /** Returns a statement, never NULL. It lives as long as the catalog. */
 const struct db_sql *catalog_sql(const struct catalog *catalog,
                                  enum sql_statement statement);
@@ -75,7 +81,8 @@ struct catalog_part {
     const char *table; /* a placeholder without ${} */
     const char *name;
     enum catalog_part_kind kind;
-    const char *ddl; /* adds the part to an existing table */
+    const char *ddl;   /* adds the part to an existing table */
+    const char *blank; /* a column's constant default, or else a NULL */
 };
 
 /** Ends with an entry whose table is NULL. The dialect must exist. */

@@ -2,9 +2,9 @@
 
 #include "app/deploy/apply/contest.h"
 #include "app/deploy/apply/plan_apply.h"
+#include "app/deploy/apply/upgrade.h"
 #include "app/deploy/plan/plan_rights.h"
 #include "app/installation_name.h"
-#include "app/upgrade.h"
 #include "base/system.h"
 
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
@@ -72,6 +72,23 @@ static enum status wait_for_others(struct start *start,
     return STATUS_OK;
 }
 
+static enum status reach(struct start *start, struct application *app,
+                         unsigned needs, struct diag *diag)
+{
+    enum status status = application_reach(app, needs, diag);
+
+    if (status == STATUS_OK || (needs & APPLICATION_TABLES) == 0 ||
+        !upgrade_is_due(app, diag))
+        return status;
+    status = upgrade_check(app, diag);
+    if (status == STATUS_OK)
+        status = upgrade_reach(app, needs, start->stop, diag);
+    /* A migration may take longer than the rest of the start may wait. */
+    if (status == STATUS_OK)
+        start->began = clock_monotonic();
+    return status;
+}
+
 enum status start_application(struct start *start,
                               const struct settings *settings, unsigned needs,
                               struct text bundle, struct application *app,
@@ -84,12 +101,7 @@ enum status start_application(struct start *start,
         return status;
     begin(start);
     do {
-        bool migrated;
-
-        tried = upgrade_reach(app, needs, start->stop, &migrated, diag);
-        /* A migration may take longer than the rest of the start may wait. */
-        if (migrated && tried == STATUS_OK)
-            start->began = clock_monotonic();
+        tried = reach(start, app, needs, diag);
         status = wait_for_others(start, app, tried, diag);
     } while (tried != STATUS_OK && status == STATUS_OK);
     if (status == STATUS_PERMANENT && diag->denied && app->script != NULL)

@@ -43,4 +43,13 @@ enum status migration_run(struct db *db,
 enum status migration_print(struct db *db, const struct schema_options *options,
                             struct buffer *out, struct diag *diag) MUST_CHECK;
 
+/** Rewrites the catalog's queries, so that they read an older schema as if it
+ * were migrated. That covers the tables that a plan reads. *absent gets the
+ * TABLE_BIT of each table that the migration will create. REFUSED if the
+ * migration has begun. */
+enum status migration_preview(struct db *db,
+                              const struct schema_options *options,
+                              struct catalog *catalog, table_bits *absent,
+                              struct diag *diag) MUST_CHECK;
+
 #endif

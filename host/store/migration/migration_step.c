@@ -60,13 +60,23 @@ static bool mentions(const struct catalog_step *step, enum table_id id)
     return false;
 }
 
+bool migration_step_can_run(struct text sql, const struct names *names,
+                            const struct columns *columns)
+{
+    for (enum table_id id = 0; id < TABLE_COUNT; id++)
+        if (columns_wanted(id) == NULL && fill_mentions(sql, id) &&
+            !columns_has(columns, names->table[id], NULL))
+            return false;
+    return true;
+}
+
 bool migration_step_applies(const struct catalog_step *step,
                             const struct names *names,
                             const struct columns *columns)
 {
-    for (enum table_id id = 0; id < TABLE_COUNT; id++)
-        if (columns_wanted(id) == NULL && mentions(step, id) &&
-            !columns_has(columns, names->table[id], NULL))
+    for (const struct catalog_script *at = step->statements; at->name != NULL;
+         at++)
+        if (!migration_step_can_run(at->text, names, columns))
             return false;
     return step->statements[0].name != NULL;
 }

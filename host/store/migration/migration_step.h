@@ -7,8 +7,8 @@
 
 #include "store/schema/columns.h"
 
-/** The steps that migration.c runs itself. The others are conversions. */
-enum { STEP_EXTEND = 1, STEP_FENCE = 2, STEP_FINISH = 999 };
+/** The files that are not conversions. */
+enum { STEP_PREVIEW = 0, STEP_EXTEND = 1, STEP_FENCE = 2, STEP_FINISH = 999 };
 
 /** The step with this number, which must exist. */
 const struct catalog_step *migration_step_find(const struct db *db, int number);
@@ -25,7 +25,11 @@ enum status migration_step_run(struct db *db, const struct names *names,
                                db_row_fn fn, void *arg,
                                struct diag *diag) MUST_CHECK;
 
-/** Whether the database has every table that the step names. */
+/** Whether the database has every retired table that the text names. */
+bool migration_step_can_run(struct text sql, const struct names *names,
+                            const struct columns *columns);
+
+/** Whether the step has statements, and all of them can run. */
 bool migration_step_applies(const struct catalog_step *step,
                             const struct names *names,
                             const struct columns *columns);

@@ -12,12 +12,27 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define OLDER "older schema" /* in diag.constraint */
+/* Causes of a refusal, in diag.constraint. */
+#define OLDER  "older schema"
+#define ABSENT "no schema"
+
+static enum status with_cause(struct diag *diag, const char *cause)
+{
+    if (diag != NULL)
+        (void)snprintf(diag->constraint, sizeof(diag->constraint), "%s", cause);
+    return STATUS_REFUSED;
+}
 
 bool schema_is_older(const struct diag *diag)
 {
     return diag->status == STATUS_REFUSED &&
            strcmp(diag->constraint, OLDER) == 0;
+}
+
+bool schema_is_absent(const struct diag *diag)
+{
+    return diag->status == STATUS_REFUSED &&
+           strcmp(diag->constraint, ABSENT) == 0;
 }
 
 static enum status refuse_older(const struct schema_options *options,
@@ -41,9 +56,17 @@ static enum status refuse_older(const struct schema_options *options,
                        options->create
                            ? ""
                            : "apply the output of `moontide schema print`, ");
-    if (diag != NULL)
-        (void)snprintf(diag->constraint, sizeof(diag->constraint), OLDER);
-    return STATUS_REFUSED;
+    return with_cause(diag, OLDER);
+}
+
+static enum status refuse_absent(struct db *db, struct diag *diag)
+{
+    (void)diag_set(
+        diag, STATUS_REFUSED,
+        "%s has no Moontide tables: `moontide append`, `moontide run` or "
+        "`moontide schema upgrade` creates them",
+        db_url_shown(db));
+    return with_cause(diag, ABSENT);
 }
 
 static enum status is_missing(struct db *db, const struct names *names,
@@ -255,11 +278,7 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
         return STATUS_OK;
     status = inspection_read(db, options, &found, diag);
     if (status == STATUS_OK && found.tables == 0)
-        status = diag_set(
-            diag, STATUS_REFUSED,
-            "%s has no Moontide tables: `moontide append`, `moontide run` or "
-            "`moontide schema upgrade` creates them",
-            db_url_shown(db));
+        status = refuse_absent(db, diag);
     else if (status == STATUS_OK && found.older)
         status = refuse_older(options, &found, diag);
     else if (status == STATUS_OK && found.missing > 0)

@@ -44,6 +44,8 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
 
 /** Whether one of those functions was REFUSED because a migration is due. */
 bool schema_is_older(const struct diag *diag);
+/** Whether schema_verify was REFUSED because there are no tables at all. */
+bool schema_is_absent(const struct diag *diag);
 
 /** Whether a table exists and is visible to the user. Reads the database's
  * catalog, so do not call it per batch. */

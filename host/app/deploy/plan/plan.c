@@ -224,8 +224,9 @@ static bool is_refused(const struct plan *plan)
 enum status plan_take(struct plan *plan, enum change change, const char *name,
                       enum status status, struct diag *diag)
 {
-    if (status == STATUS_PERMANENT && diag->denied &&
-        (plan->occasion == PLAN_PREVIEW || is_refused(plan))) {
+    if (status == STATUS_PERMANENT &&
+        (diag->denied ? plan->occasion == PLAN_PREVIEW || is_refused(plan)
+                      : plan->before_migration)) {
         plan_add(plan, CHANGE_NOT_CHECKED, name, "not checked: %s",
                  diag->message);
         return STATUS_OK;

@@ -53,6 +53,8 @@ struct plan {
     bool skips_sources; /* the caller inspects them itself */
     const struct status_report *report; /* if the caller has read one */
     struct arena arena;
+    bool before_migration; /* see plan_migration.h */
+    table_bits absent;     /* the tables that the migration will create */
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */
     struct manifest previous;

@@ -11,19 +11,23 @@ enum status plan_database_tables(struct plan *plan, struct diag *diag)
     struct application *app = plan->app;
     const bool previews = plan->occasion == PLAN_PREVIEW;
     const enum status status = keys_require(app->db, &app->settings->names,
-                                            TABLES_ALL & ~KEYS_OF_APPENDS,
+                                            TABLES_ALL & ~KEYS_OF_APPENDS &
+                                                ~plan->absent,
                                             previews ? NULL : &app->log, diag);
 
     /* A host has made this check when it opened the database. */
-    return status == STATUS_OK && previews ? moved_check(app, diag) : status;
+    return status == STATUS_OK && (previews || plan->before_migration)
+               ? moved_check(app, diag)
+               : status;
 }
 
 enum status plan_database_routines(struct plan *plan, struct diag *diag)
 {
     struct application *app = plan->app;
 
-    /* A start has repaired or reported them when it opened the database. */
-    if (plan->occasion == PLAN_START)
+    /* A start has checked them when it opened the database, and a migration
+     * replaces them. */
+    if (plan->occasion == PLAN_START || plan->before_migration)
         return STATUS_OK;
     return plan_take(plan, CHANGE_ROUTINE, NULL,
                      routines_check(app->db, &app->settings->names, diag),

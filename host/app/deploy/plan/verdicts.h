@@ -75,6 +75,7 @@ enum verdict {
     X(GRANTS, "grants", REFUSE, REFUSE)                                        \
     X(OPTIONAL_GRANTS, "optional-grants", WARN, WARN)                          \
     X(ROUTINE, "routine", WARN, WARN)                                          \
+    X(MIGRATION, "migration", ALLOW, ALLOW)                                    \
     X(TRIGGER, "trigger", WARN, WARN)                                          \
     X(TIME_ZONE, "time-zone", WARN, WARN)                                      \
     X(NOT_CHECKED, "not-checked", WARN, WARN)

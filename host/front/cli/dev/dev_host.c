@@ -1,6 +1,6 @@
 #include "front/cli/dev/dev_host.h"
 
-#include "app/upgrade.h"
+#include "app/deploy/apply/upgrade.h"
 #include "front/cli/dev/dev_derived.h"
 #include "front/cli/dev/dev_effects.h"
 #include "front/cli/dev/dev_prepare.h"
@@ -102,11 +102,11 @@ static enum status start(struct run *run, struct application *app,
         .wait_arg = run,
         .between = between,
         .between_arg = run};
-    bool migrated;
-    enum status status = upgrade_reach(
-        app, APPLICATION_DATABASE | APPLICATION_TABLES, run->options->stop,
-        &migrated, diag);
+    const unsigned needs = APPLICATION_DATABASE | APPLICATION_TABLES;
+    enum status status = application_reach(app, needs, diag);
 
+    if (status != STATUS_OK && upgrade_is_due(app, diag))
+        status = upgrade_reach(app, needs, run->options->stop, diag);
     trace->handlers.replays = true;
     if (status == STATUS_OK)
         status = dev_change_open(change, app, trace->screen, diag);

@@ -1,24 +1,11 @@
 /* `moontide plan` -- prints what a deployment of the scripts would do. */
 #include "app/deploy/plan/plan.h"
 
+#include "app/deploy/plan/plan_migration.h"
 #include "front/cli/printer.h"
 #include "store/schema/schema.h"
 
 #define EXIT_BLOCKED 3
-
-static bool awaits_first_start(const struct settings *settings)
-{
-    struct db *db;
-    struct diag ignored;
-    bool exists = false;
-    enum status status = application_connect(settings, true, &db, &ignored);
-
-    for (enum table_id id = 0;
-         status == STATUS_OK && !exists && id < TABLE_FIRST_OPTIONAL; id++)
-        status = schema_has_table(db, &settings->names, id, &exists, &ignored);
-    db_close(db);
-    return status == STATUS_OK && !exists && settings->schema_create;
-}
 
 enum status cli_plan(struct cli *cli, struct diag *diag)
 {
@@ -48,7 +35,9 @@ enum status cli_plan(struct cli *cli, struct diag *diag)
     status = application_reach(&app, APPLICATION_READ_ONLY, diag);
     if (status == STATUS_OK)
         status = plan_make(&plan, diag);
-    else if (status == STATUS_REFUSED && awaits_first_start(app.settings))
+    else if (schema_is_older(diag))
+        status = plan_migration_make(&plan, diag);
+    else if (schema_is_absent(diag) && app.settings->schema_create)
         status = plan_make_first(&plan, diag);
     op_begin(&call, &report);
     deployable = plan_is_deployable(&plan);

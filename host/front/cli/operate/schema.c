@@ -1,9 +1,9 @@
 #include "front/cli/cli.h"
 
 #include "app/application_steps.h"
+#include "app/deploy/apply/upgrade.h"
 #include "app/rebuild/owed_tables.h"
 #include "app/tries.h"
-#include "app/upgrade.h"
 #include "base/json.h"
 #include "base/result.h"
 #include "driver/db/url.h"
@@ -177,7 +177,8 @@ static enum status upgrade_schema(struct cli *cli,
             cli->quiet || cli->json ? NULL : announce_indexes, &report, diag);
     if (loaded)
         application_close(&app);
-    if (status == STATUS_OK)
+    /* The steps before a failure have been committed. */
+    if (status == STATUS_OK || (!cli->json && report.len > 0))
         print_report(cli, buffer_text(&report));
     buffer_free(&report);
     db_close(db);

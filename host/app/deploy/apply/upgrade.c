@@ -1,0 +1,68 @@
+#include "app/deploy/apply/upgrade.h"
+
+#include "app/application_steps.h"
+#include "app/deploy/plan/plan_migration.h"
+#include "app/running_hosts.h"
+#include "store/schema/roles.h"
+
+/* The plan could not check the tables that the migration has just created. */
+static enum status check_rights(void *arg, struct db *db, struct diag *diag)
+{
+    const struct application *app = arg;
+    const struct settings *settings = app->settings;
+
+    return settings->require_safeguards
+               ? roles_check(db, &settings->names, ROLE_HOST, diag)
+               : STATUS_OK;
+}
+
+struct migration_options upgrade_options(struct application *app)
+{
+    struct migration_options options = {
+        .schema = application_schema(app->settings),
+        .host_timeout_us = running_hosts_timeout(app),
+        .check = check_rights,
+        .arg = app,
+    };
+
+    options.schema.log = &app->log;
+    return options;
+}
+
+bool upgrade_is_due(const struct application *app, const struct diag *diag)
+{
+    return schema_is_older(diag) && app->settings->schema_create;
+}
+
+enum status upgrade_check(struct application *app, struct diag *diag)
+{
+    struct plan plan = {.app = app,
+                        .script = app->script,
+                        .occasion = PLAN_START,
+                        .role = ROLE_HOST,
+                        .skips_sources = true};
+    enum status status = plan_migration_make(&plan, diag);
+
+    if (status == STATUS_OK)
+        status = plan_refusal(&plan, diag);
+    else if (schema_is_older(
+                 diag)) /* the migration has begun, and must finish */
+        status = STATUS_OK;
+    plan_free(&plan);
+    return status;
+}
+
+enum status upgrade_reach(struct application *app, unsigned needs,
+                          const volatile sig_atomic_t *stop, struct diag *diag)
+{
+    struct migration_options options = upgrade_options(app);
+    struct db *db;
+    enum status status = application_connect(app->settings, false, &db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    options.stop = stop;
+    status = migration_run(db, &options, diag);
+    db_close(db);
+    return status == STATUS_OK ? application_reach(app, needs, diag) : status;
+}
