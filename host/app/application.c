@@ -14,7 +14,6 @@
 #include "app/config/config_change.h"
 #include "app/first_names.h"
 #include "app/moved.h"
-#include "app/optional_tables.h"
 #include "app/table_sources.h"
 #include "base/backoff.h"
 #include "base/log_limit.h"
@@ -182,15 +181,13 @@ enum status application_verify(const struct settings *settings, struct db *db,
 
 static enum status read_installation(struct application *app, struct diag *diag)
 {
-    struct state_table state;
+    const struct state_table state = state_table_of(app->db,
+                                                    &app->settings->names);
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
-        status = state_table_open(&state, app->db, &app->settings->names, diag);
-    if (status == STATUS_OK)
         status = installation_read(&app->installation, &state, diag);
     db_rollback(app->db);
-    app->reads_state = status == STATUS_OK && state.readable;
     app->installation_read_at = clock_now(&app->clock);
     return status;
 }
@@ -293,8 +290,6 @@ static enum status open_database(struct application *app, unsigned needs,
                      : schema_verify(app->db, &schema, diag);
     if (status == STATUS_OK && creates)
         status = routines_prepare(app->db, &schema, diag);
-    if (status == STATUS_OK && writes)
-        status = optional_tables_safeguard(app, settings->schema_create, diag);
     if (status == STATUS_OK)
         status = application_attach(app, app->db, diag);
     return status == STATUS_OK && writes ? moved_check(app, diag) : status;

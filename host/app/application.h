@@ -56,8 +56,6 @@ struct application {
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     struct typed_names typed_names;
-    bool reads_state;     /* MOONTIDE_STATE is readable */
-    bool tables_surveyed; /* see optional_tables_survey */
     /** Set by the testing kit and `dev`: replaces every destination. */
     const struct sender_function *stand_in;
     /** Set by the testing kit: these sources replace the declared sources with

@@ -222,7 +222,7 @@ enum status declared_consumer_load_name(struct declared_consumer *declared,
 {
     const struct consumer *c = &declared->consumer;
     struct delivery_name *name = declared->delivery_name;
-    struct state_table state;
+    const struct state_table state = state_table_of(c->env->db, c->env->names);
     enum status status;
 
     if (declaration_is_projection(declared->declaration))
@@ -232,10 +232,8 @@ enum status declared_consumer_load_name(struct declared_consumer *declared,
                                 diag);
     if (status != STATUS_OK || declared->route != NULL)
         return status;
-    status = state_table_open(&state, c->env->db, c->env->names, diag);
-    if (status == STATUS_OK)
-        status = delivery_name_load_generation(&state, c->name.type, &c->row,
-                                               name, diag);
+    status = delivery_name_load_generation(&state, c->name.type, &c->row, name,
+                                           diag);
     return status == STATUS_OK && declared->listener != NULL
                ? delivery_name_load_keyed(&state, c->row.id, &name->keyed, diag)
                : status;

@@ -60,5 +60,7 @@ enum status moved_set(struct application *app, const char *to, bool trial,
     else
         status = db_end(db, status, diag);
     db_close(db);
+    if (status == STATUS_PERMANENT && diag->denied)
+        status = diag->status = STATUS_CONFIG;
     return status;
 }

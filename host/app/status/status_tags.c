@@ -1,6 +1,5 @@
 #include "app/status/status_tags.h"
 
-#include "app/optional_tables.h"
 #include "app/status/status_word.h"
 #include "app/tagging.h"
 #include "base/map.h"
@@ -57,9 +56,7 @@ enum status status_tags_read(struct status_reading *reading, struct diag *diag)
     struct tag_rules rules;
     enum status status;
 
-    if (!tagging_has_form(script, TAG_VALUE) ||
-        !optional_tables_can_read(app, TABLE_TAG_RULES) ||
-        !optional_tables_can_read(app, TABLE_EVENT_TAGS))
+    if (!tagging_has_form(script, TAG_VALUE))
         return STATUS_OK;
     index = tagging_rules(app, script);
     status = db_begin_read(app->db, diag);

@@ -131,13 +131,12 @@ static enum status repair_sequence(struct db *db, const struct names *names,
                                    struct buffer *report, struct diag *diag)
 {
     int64_t value;
-    bool exists = false, raised = false;
-    enum status status = (db_abilities(db) & DB_CAN_SEQUENCE) != 0
-                             ? schema_has_table(db, names, table, &exists, diag)
-                             : STATUS_OK;
+    bool raised = false;
+    const enum status status = (db_abilities(db) & DB_CAN_SEQUENCE) != 0
+                                   ? fill_query(db, names, raise, &value,
+                                                &raised, diag)
+                                   : STATUS_OK;
 
-    if (status == STATUS_OK && exists)
-        status = fill_query(db, names, raise, &value, &raised, diag);
     if (raised)
         report_raised(report, names->table[table], value);
     return status;

@@ -8,14 +8,6 @@ struct listing {
     size_t count;
 };
 
-enum status state_table_open(struct state_table *state, struct db *db,
-                             const struct names *names, struct diag *diag)
-{
-    (void)diag;
-    *state = state_table_of(db, names);
-    return STATUS_OK;
-}
-
 /* PostgreSQL's own error names only the table. */
 static enum status name_privilege(const struct state_table *state,
                                   const char *privilege, enum status status,

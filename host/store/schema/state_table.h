@@ -18,7 +18,6 @@
 struct state_table {
     struct db *db;
     const struct names *names;
-    bool readable, writable;
 };
 
 struct state_row {
@@ -28,13 +27,8 @@ struct state_row {
 static inline struct state_table state_table_of(struct db *db,
                                                 const struct names *names)
 {
-    return (struct state_table){db, names, true, true};
+    return (struct state_table){db, names};
 }
-
-/** Like state_table_of. */
-enum status state_table_open(struct state_table *state, struct db *db,
-                             const struct names *names,
-                             struct diag *diag) MUST_CHECK;
 
 /** *value lives in `arena`. It is NULL if there is no such row. */
 enum status state_table_get(const struct state_table *state, const char *kind,

@@ -62,7 +62,7 @@ dialect.servers(function(database)
           if postgres and name:find "_POSITIONS?$" and writes ~= "none" then writes = "USAGE" end
           wanted[name:lower()] = writes == "none" and "SELECT" or "SELECT, " .. writes
         end
-        wanted.shop, wanted.legacy = nil, nil
+        wanted.shop, wanted.legacy, wanted.moontide_job_requests_arrival_seq = nil, nil, nil
         assert.same(wanted, granted)
         assert.same({}, findings(0, "--user", role, "--role", word))
       end)
@@ -83,7 +83,7 @@ dialect.servers(function(database)
       user:grant_role "eraser"
       assert.is_true(app:json("forget", "C-1", "--database", url).complete)
       assert.equal("-", app:events()[1].payload.name)
-      assert.matches("host, reader or eraser", app:fails(2, "plan", "--role", "owner"))
+      assert.matches("host, reader or eraser", app:fails(64, "plan", "--role", "owner"))
     end)
 
     it("runs every feature as a host", function()

@@ -130,7 +130,6 @@ dialect.each(function(database)
 
     it("leaves no table of a side-by-side rebuild", function()
       start(listener "a" .. counter "p")
-      app.db:execute "DROP TABLE MOONTIDE_REBUILDS"
       local rebuilt = listener "a" .. counter "p":gsub("fields", 'on_change = "side-by-side", revision = 2, %0')
       write(rebuilt .. BROKEN, NOTES)
       refused(78, "reload")

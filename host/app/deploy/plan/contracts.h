@@ -7,8 +7,7 @@
 
 #include "app/deploy/plan/plan.h"
 
-/** Compares the event types with the stored contracts. Without the table or its
- * privileges, a reload compares them with the running scripts. */
+/** Compares the event types with the stored contracts. */
 enum status contracts_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
 
 /** Rows of the table of contracts. */
