@@ -119,7 +119,7 @@ dialect.each(function(database)
     rig:run()
     write ""
     rig.app:ok("unsubscribe", "cards")
-    rig.app.db:execute "CREATE TABLE other_consumers (declaration_fingerprint VARCHAR(255))"
+    rig.app.db:execute "CREATE TABLE other_consumers (halt_reason VARCHAR(255))"
     assert.matches("in cards %(C%-1%): the table may be another application's", rig.app:ok("forget", "C-1"))
     assert.same({ "cards" }, holders(rig, "Ann"))
   end)
