@@ -168,8 +168,7 @@ enum status keys_check(const struct keys *keys, const char *table,
 }
 
 enum status keys_require(struct db *db, const struct names *names,
-                         table_bits tables, const struct log *log,
-                         struct diag *diag)
+                         const struct log *log, struct diag *diag)
 {
     struct keys keys = KEYS_EMPTY;
     enum status status;
@@ -184,9 +183,9 @@ enum status keys_require(struct db *db, const struct names *names,
 
         if (name == NULL)
             continue;
-        if ((tables & TABLE_BIT(like)) != 0)
+        if ((KEYS_OF_APPENDS & TABLE_BIT(like)) == 0)
             status = keys_check(&keys, name, like, diag);
-        else if (log != NULL && like < TABLE_FIRST_OPTIONAL &&
+        else if (log != NULL &&
                  keys_check(&keys, name, like, &missing) != STATUS_OK)
             log_write(log, LOG_WARN, &(struct log_about){.alike = name}, "%s",
                       missing.message);

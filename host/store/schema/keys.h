@@ -32,12 +32,10 @@ void keys_free(struct keys *keys);
 enum status keys_check(const struct keys *keys, const char *table,
                        enum table_id like, struct diag *diag) MUST_CHECK;
 
-/** Reads the keys, and checks each table whose TABLE_BIT is in `tables`,
- * including the own tables of aggregates and sagas. With a `log`, warns about
- * the other core tables. */
+/** Reads the keys, and checks all tables except KEYS_OF_APPENDS. With a `log`,
+ * it warns about those. */
 enum status keys_require(struct db *db, const struct names *names,
-                         table_bits tables, const struct log *log,
-                         struct diag *diag) MUST_CHECK;
+                         const struct log *log, struct diag *diag) MUST_CHECK;
 
 /** Hosts can read these tables without unique keys, so the keys are checked
  * only before an append. */

@@ -119,14 +119,9 @@ enum table_id {
         TABLE_COUNT
 };
 
-/* The rows after SCHEMA_VERSION are tables of optional features. A database
- * may lack them: see sql/README.md. */
-#define TABLE_FIRST_OPTIONAL (TABLE_SCHEMA_VERSION + 1)
-
 /* Sets of tables. */
 __extension__ typedef unsigned __int128 table_bits;
 #define TABLE_BIT(id) ((table_bits)1 << (id))
-#define TABLES_CORE   (TABLE_BIT(TABLE_FIRST_OPTIONAL) - 1)
 #define TABLES_ALL    (TABLE_BIT(TABLE_COUNT) - 1)
 
 _Static_assert(TABLE_COUNT < 128, "each table needs a bit of table_bits");

@@ -293,20 +293,6 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
     return status;
 }
 
-enum status schema_has_table(struct db *db, const struct names *names,
-                             enum table_id id, bool *exists, struct diag *diag)
-{
-    const struct db_sql sql = db_sql_make(
-        catalog_raw(db_dialect(db), SQL_SCHEMA_TABLE), DB_HOST);
-    const struct db_value table = db_string(names->table[id]);
-    int64_t one;
-
-    *exists = db_vouch_holds(db);
-    return *exists
-               ? STATUS_OK
-               : db_query_int64(db, DB_BIND(&sql, table), &one, exists, diag);
-}
-
 enum status schema_lock(struct db *db, struct diag *diag)
 {
     enum status status = db_begin_schema(db, diag);

@@ -17,10 +17,9 @@
 
 struct schema_options {
     const struct names *names;
-    int partitions;      /* the configured partition count */
-    bool create;         /* schema.create */
-    bool copying;        /* set and accept SCHEMA_VERSION_COPYING */
-    table_bits optional; /* TABLE_BIT of each optional table that must exist */
+    int partitions;        /* the configured partition count */
+    bool create;           /* schema.create */
+    bool copying;          /* set and accept SCHEMA_VERSION_COPYING */
     const struct log *log; /* for warnings about column types, or NULL */
 };
 
@@ -46,12 +45,6 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
 bool schema_is_older(const struct diag *diag);
 /** Whether schema_verify was REFUSED because there are no tables at all. */
 bool schema_is_absent(const struct diag *diag);
-
-/** Whether a table exists and is visible to the user. Reads the database's
- * catalog, so do not call it per batch. */
-enum status schema_has_table(struct db *db, const struct names *names,
-                             enum table_id id, bool *exists,
-                             struct diag *diag) MUST_CHECK;
 
 /** Like db_begin_schema, but takes the lock at once on every database. */
 enum status schema_lock(struct db *db, struct diag *diag) MUST_CHECK;

@@ -152,7 +152,6 @@ static void every_table_has_a_script_that_creates_it(void **state)
 
     prepare(f);
     f->options.create = false;
-    f->options.optional = TABLES_ALL;
     for (int id = 0; id < TABLE_COUNT; id++) {
         char script[200];
 
