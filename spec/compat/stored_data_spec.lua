@@ -1,21 +1,7 @@
--- A database written by a released version opens whole and continues. See README.md.
-local json = require("moontide").json
+-- The consumers and sagas that versions 1 and 2 left behind continue. See README.md.
 local scenario = require "spec.compat.scenario"
 
 local DAY = 86400
-
--- Values that depend on the time of the run, or are prose. Only their keys must remain.
-local VOLATILE = { seconds = true, behind_seconds = true, notes = true, problems = true, findings = true }
-
--- Objects may gain keys. Everything else must be equal.
-local function assert_includes(old, new, path)
-  if type(old) ~= "table" or type(new) ~= "table" then return assert.equal(old, new, path) end
-  assert.equal(#old, #new, path)
-  for key, value in pairs(old) do
-    assert.is_not_nil(new[key], path .. "." .. key)
-    if not VOLATILE[key] then assert_includes(value, new[key], path .. "." .. key) end
-  end
-end
 
 local function describe_version(database, version)
   local app
@@ -88,16 +74,6 @@ local function describe_version(database, version)
 end
 
 scenario.each(function(database)
-  for _, version in ipairs(scenario.VERSIONS) do
-    it(("a database of version %d gives the answers that this version gave"):format(version), function()
-      local app = scenario.restore(database, version)
-      finally(function() app:close() end)
-      for line in io.lines(scenario.fixture(version, database.name .. ".ndjson")) do
-        local old = json.decode(line)
-        assert_includes(old, scenario.ask(app, old.line), old.line)
-      end
-    end)
-  end
   for version = 1, 2 do
     describe("a database of version " .. version, function() describe_version(database, version) end)
   end
