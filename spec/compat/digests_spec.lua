@@ -10,9 +10,10 @@ local process = require "spec.support.process"
 local FOLDER = "spec/compat/digests/"
 local SCRIPT = process.read_file(FOLDER .. "app.lua")
 
--- Each place has a table, the name of a row, a column and a condition.
+-- Each place has a table, the name of a row, a value and a condition.
 local PLACES = {
-  fingerprint = { "CONSUMERS", "consumer_name", "declaration_fingerprint", "declaration_fingerprint IS NOT NULL" },
+  fingerprint = { "CONSUMERS", "consumer_name",
+    "sources_digest || ',' || key_digest || ',' || shape_digest || ',' || code_digest", "key_digest IS NOT NULL" },
   owner = { "SCRIPT_VERSIONS", "(SELECT consumer_name FROM CONSUMERS c WHERE c.id = SCRIPT_VERSIONS.id)", "version",
     "id IN (SELECT id FROM CONSUMERS)" },
   manifest = { "MOONTIDE_STATE", "name || '.' || state_key", "value",
@@ -51,7 +52,11 @@ describe("a program whose functions read the whole module", function()
   local function restore(text)
     for word, name, value in text:gmatch "(%S+) (%S+) ([^\n]*)" do
       local p = PLACES[word]
-      app.db:execute(("UPDATE %s SET %s = '%s' WHERE %s = '%s' AND %s"):format(p[1], p[3], value, p[2], name, p[4]))
+      local change = ("%s = '%s'"):format(p[3], value)
+      if word == "fingerprint" then -- as the migration leaves it
+        change = ("key_digest = '%s', old_digests = TRUE"):format(value:match ",([^,]+)")
+      end
+      app.db:execute(("UPDATE %s SET %s WHERE %s = '%s' AND %s"):format(p[1], change, p[2], name, p[4]))
     end
   end
 
@@ -83,21 +88,15 @@ describe("a program whose functions read the whole module", function()
     end)
   end
 
-  it("marks snapshots as 0.5.0 does", function()
-    for _ = 1, 2 do app:ok("command", "cart", "C-1", "add") end
-    assert.matches("^dcc3dd98%-.*5a6743$", app.db:value "SELECT id FROM AGGREGATE_SNAPSHOTS")
-  end)
-
-  it("continues with the digests of 0.4.0, and keeps those that a rollback needs", function()
+  it("continues with the digests of 0.4.0, and replaces all but those of tags", function()
     restore_version_4()
     assert.same({}, app:json("plan").changes)
     continues()
-    for _, start in ipairs { "fingerprint days", "tag day" } do
-      assert.equal(line_of(recorded "0.4.0", start), line_of(stored(), start))
-    end
+    assert.equal(line_of(recorded "0.5.0", "fingerprint days"), line_of(stored(), "fingerprint days"))
+    assert.equal(line_of(recorded "0.4.0", "tag day"), line_of(stored(), "tag day")) -- archives have sealed it
   end)
 
-  it("resumes a projection that 0.5.0 has halted, with the fingerprint that 0.5.0 expects", function()
+  it("resumes a projection that 0.5.0 has halted because of its earlier digest", function()
     restore(line_of(recorded "0.4.0", "fingerprint days"))
     app.db:execute [[UPDATE CONSUMERS SET state = 'HALTED', halt_reason = 'DECLARATION_CHANGED'
       WHERE consumer_name = 'days']]

@@ -11,8 +11,17 @@ local SEVERAL_PAGES = 2500
 -- Values that depend on the time of the run, or are prose. Only their keys must remain.
 local VOLATILE = { seconds = true, behind_seconds = true, notes = true, problems = true, findings = true }
 
+-- The values that the migration changes on purpose.
+local CHANGED = {
+  "^state .*%.snapshot$", "^state .*%.loaded$", -- the snapshots of earlier releases are ignored
+  "^status.*%.owners$", "^status.*%.rate$", -- the workers of a killed host lose their leases
+}
+
 -- Objects may gain keys. Everything else must be equal.
 local function compare(old, new, path, differences)
+  for _, pattern in ipairs(CHANGED) do
+    if path:find(pattern) then return end
+  end
   local tables = type(old) == "table" and type(new) == "table"
   if not tables and old == new then return end
   if not tables or #old ~= #new then

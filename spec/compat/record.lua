@@ -278,6 +278,16 @@ local function leave_requests(app, database)
   scenario.tell(app, "sale", { unprocessed = "sale.Begun" })
 end
 
+-- These columns ignore clock_offset. With the day of the recording, the killed host could seem alive in a replay.
+local function backdate(app)
+  for name, column in pairs { PARTITION_INSTANCES = "expires_at", SCRIPT_VERSIONS = "seen_at",
+    HIGH_WATER_MARK_STORE = "lease_expires_at", MOONTIDE_SCHEDULES = "seen_at",
+    MOONTIDE_JOB_REQUESTS = "requested_at" } do
+    app.db:execute(("UPDATE %s SET %s = '%s' WHERE %s IS NOT NULL")
+      :format(name, column, app.db:moment "2020-01-01T11:59:00.000000Z", column))
+  end
+end
+
 local function write_history(app, database)
   scenario.service(app):answer(ANSWERS)
   app.db:execute [[CREATE TABLE shop_events
@@ -296,6 +306,7 @@ local function write_history(app, database)
   write_faults(app)
   write_crashes(app, database)
   leave_requests(app, database)
+  backdate(app)
 end
 
 local function questions(app)

@@ -207,6 +207,14 @@ function scenario.deploy(app, name)
   app:write("handlers/desk.lua", process.read_file(scenario.fixture(6, name .. "/desk.lua")))
 end
 
+--- The epoch and digests of each consumer, which stay the same unless it is rebuilt.
+---@param app table
+---@return table[]
+function scenario.declarations(app)
+  return app.db:query [[SELECT consumer_name, epoch, sources_digest, key_digest, shape_digest, code_digest,
+    other_code_at FROM CONSUMERS ORDER BY consumer_name]]
+end
+
 --- Runs a command line with --json. Returns the exit status and the printed documents.
 function scenario.ask(app, line)
   local words = {}

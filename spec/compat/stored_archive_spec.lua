@@ -15,10 +15,6 @@ scenario.each(function(database)
     return list
   end
 
-  local function fingerprints()
-    return app.db:query "SELECT consumer_name, declaration_fingerprint FROM CONSUMERS ORDER BY consumer_name"
-  end
-
   local function continue_commands()
     for _, till in ipairs { "T-1", "T-2" } do
       assert.matches("is closed", app:fails(3, "command", "till", till, "sell", '{"cents":1}'))
@@ -26,7 +22,6 @@ scenario.each(function(database)
     assert.is_true(app:json("command", "till", "T-3", "sell", '{"cents":100}', "--id", scenario.COMMAND_ID).repeated)
     app:fails(3, "command", "till", "T-3", "sell", '{"cents":101}', "--id", scenario.COMMAND_ID)
     local finished = app:json("command", "till", "T-3", "finish")
-    assert.is_number(finished.snapshot)
     assert.equal(600, finished.events[1].payload.cents)
   end
 
@@ -50,13 +45,13 @@ scenario.each(function(database)
   end
 
   it("a database of version 4 continues", function()
-    local declared = fingerprints()
+    local declared = scenario.declarations(app)
     scenario.configure(app, 3600)
     continue_commands()
     continue_decisions()
     run()
     assert.same({ 636 }, cents "moments")
-    assert.same(declared, fingerprints())
+    assert.same(declared, scenario.declarations(app))
     continue_archive()
     app:ok "status"
   end)

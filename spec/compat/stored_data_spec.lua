@@ -14,10 +14,6 @@ local function describe_version(database, version)
   local function run() app:expect(75, "run", "--until-idle") end
   local function state(projection, key) return app:json("read", projection, key)[1].state end
 
-  local function declarations()
-    return app.db:query "SELECT consumer_name, epoch, declaration_fingerprint FROM CONSUMERS ORDER BY consumer_name"
-  end
-
   local function continue_consumers()
     app.db:execute "INSERT INTO seen VALUES ('fixed', 1)"
     app:ok("resume", "paused")
@@ -27,11 +23,11 @@ local function describe_version(database, version)
     run()
     app:ok("command", "bank.account", "A-1", "deposit", '{"amount":3000000}', "--id", scenario.COMMAND_ID)
     app:ok("emit", { stdin = '{"type":"sample.Taken","payload":{"n":2,"unit":"g"}}\n' })
-    -- Altered, to tell a snapshot that is used from one that is rebuilt.
+    -- Altered, to show that the snapshots of earlier releases are ignored.
     app.db:execute [[UPDATE meter_snapshots SET payload = '{"total":1025}']]
     app:ok("command", "meter", "M-1", "read", '{"n":15}')
     run()
-    assert.equal('{"before":1039,"n":15}', app.db:value "SELECT payload FROM meter_events WHERE sequence_no = 3")
+    assert.equal('{"before":39,"n":15}', app.db:value "SELECT payload FROM meter_events WHERE sequence_no = 3")
     assert.equal(2000005, state("mirror", "A-1").balance)
     assert.equal("4000005", app.db:value "SELECT cents FROM daily_turnover")
     assert.equal(42, state("samples", "g").total)
@@ -50,7 +46,7 @@ local function describe_version(database, version)
   end
 
   it("continues", function()
-    local declared = declarations()
+    local declared = scenario.declarations(app)
     scenario.configure(app, 60)
     continue_consumers()
     continue_sagas()
@@ -61,7 +57,7 @@ local function describe_version(database, version)
     assert.equal("blocked|12131415\nburied|12141315\nhalted|12131415\nretrying|12131415\nskipping|121415",
       app.db:value "SELECT name, digits FROM seen WHERE name <> 'fixed' ORDER BY name")
     assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
-    assert.same(declared, declarations())
+    assert.same(declared, scenario.declarations(app))
     if version == 1 then app:ok "status" end -- version 2 still has a failed job and a parked message
   end)
 

@@ -15,10 +15,6 @@ scenario.each(function(database)
   local function set_clock(hours) scenario.configure(app, hours * HOUR, "app = { fixed = true }") end
   local function reminded() return app.db:value "SELECT digits FROM reminded" end
 
-  local function declarations()
-    return app.db:query "SELECT consumer_name, epoch, declaration_fingerprint FROM CONSUMERS ORDER BY consumer_name"
-  end
-
   local function register(code, student, email)
     return app:expect(code, "decide", "register", json.encode { student = student, name = "New", email = email })
   end
@@ -91,7 +87,7 @@ scenario.each(function(database)
   end
 
   it("a database of version 3 continues", function()
-    local declared = declarations()
+    local declared = scenario.declarations(app)
     set_clock(0.5)
     continue_decisions()
     run()
@@ -102,7 +98,7 @@ scenario.each(function(database)
 
     app:ok("job-requests", "delete", "--type", "reminder.Unknown")
     app:ok "status"
-    assert.same(declared, declarations())
+    assert.same(declared, scenario.declarations(app))
   end)
 
   it("notices that a source no longer has the rows that version 3 read", function()

@@ -19,10 +19,6 @@ scenario.each(function(database)
     return values
   end
 
-  local function consumers()
-    return app.db:query "SELECT consumer_name, epoch, state, declaration_fingerprint FROM CONSUMERS ORDER BY 1"
-  end
-
   local function continue_jobs()
     local keys = {}
     for key in app:ok("jobs", "list", "--status", "failed", "--json"):gmatch "unpaid ([%x-]+)" do
@@ -36,9 +32,7 @@ scenario.each(function(database)
   end
 
   local function continue_digests()
-    -- Altered, to tell a snapshot that is used from one that is rebuilt.
-    app.db:execute [[UPDATE AGGREGATE_SNAPSHOTS SET payload = '{"points":104}']]
-    assert.equal(106, app:json("command", "card", "K-1", "use", '{"cents":140}').events[1].payload.before)
+    assert.equal(6, app:json("command", "card", "K-1", "use", '{"cents":140}').events[1].payload.before)
     run()
     assert.equal(4, app:json("read", "bands", "band-1")[1].state.n)
     assert.equal(1, app:json("read", "days", "2020-01-01")[1].state.n)
@@ -84,14 +78,14 @@ scenario.each(function(database)
   end
 
   it("a database of version 5 continues", function()
-    local declared = consumers()
+    local declared = scenario.declarations(app)
     scenario.configure(app, 5400)
     continue_jobs()
     continue_digests()
     continue_sagas()
     repeat_messages()
     continue_erasure()
-    assert.same(declared, consumers())
+    assert.same(declared, scenario.declarations(app))
     app:ok "status"
   end)
 
@@ -107,10 +101,5 @@ scenario.each(function(database)
     local start = app:moontide("run", "--until-idle")
     assert.not_equal(0, start.code)
     assert.matches("renamed", start.err)
-  end)
-
-  it("a snapshot of version 5 is ignored after a change of its module", function()
-    app:write("handlers/lib/rates.lua", "return { points = 3, band = 100 }")
-    assert.equal(9, app:json("command", "card", "K-1", "use", '{"cents":1}').events[1].payload.before)
   end)
 end)

@@ -23,14 +23,10 @@ scenario.each(function(database)
     return values
   end
 
-  local function consumers()
-    return app.db:query "SELECT consumer_name, epoch, declaration_fingerprint FROM CONSUMERS ORDER BY 1"
-  end
-
   local function manifest()
     local entries = {}
     for _, row in ipairs(app.db:query "SELECT name, state_key, value FROM MOONTIDE_STATE WHERE kind = 'manifest'") do
-      entries[row.name .. "." .. row.state_key] = row.value
+      entries[row.name .. "." .. row.state_key] = row.value:gsub("%+$", "") -- a mark for 0.5.0
     end
     return entries
   end
@@ -151,13 +147,13 @@ scenario.each(function(database)
   end
 
   it("a database of version 6 continues", function()
-    local declared, entries = consumers(), manifest()
+    local declared, entries = scenario.declarations(app), manifest()
     scenario.configure(app, HOUR)
     continue_requests()
     continue_trips()
     assert_kept(entries)
     return_to_newer_scripts()
-    assert.same(declared, consumers())
+    assert.same(declared, scenario.declarations(app))
   end)
 
   it("a cancellation that version 6 has stored is executed", function()
