@@ -204,6 +204,7 @@ static struct letter keep_letter(const struct reading *r,
     kept.status = keep_string(row->status, arena);
     kept.reason = keep_string(row->reason, arena);
     kept.class = keep_string(row->class, arena);
+    kept.trace = keep_string(row->trace, arena);
     kept.type = arena_string(arena, r->message.type.data != NULL
                                         ? r->message.type
                                         : TEXT_LITERAL(""));
