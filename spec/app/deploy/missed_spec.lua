@@ -4,6 +4,7 @@ local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
+local restricted = require "spec.support.restricted"
 local source = require "spec.support.source"
 
 local PRELUDE = [[
@@ -106,6 +107,26 @@ dialect.each(function(database)
     end)
 
     after_each(function() app:close() end)
+
+    if database.name == "postgres" or database.name == "mysql" then
+      it("wait for a privilege on MOONTIDE_STATE, which the stalled consumer names", function()
+        roll_back(OLD, NEW)
+        app:ok("pause", "x")
+        write(NEW)
+        app:moontide("run", "--until-idle")
+        app:ok("resume", "x")
+        local user = restricted.new(app, database)
+        user:grant_role()
+        user:revoke("DELETE", "MOONTIDE_STATE")
+        app:configure "partitions = 4, schema = { create = false, require_safeguards = false }"
+        local denied = app:moontide("run", "--until-idle", "--database", user.url)
+        assert.matches("is stalled: [^\n]*grant SELECT and DELETE on MOONTIDE_STATE", denied.err)
+        assert.not_equal(0, denied.code)
+        user:grant("DELETE", "MOONTIDE_STATE")
+        app:ok("run", "--until-idle", "--database", user.url)
+        assert_recovered(8)
+      end)
+    end
 
     for _, case in ipairs {
       { "a listener", 'listener "%s"' },

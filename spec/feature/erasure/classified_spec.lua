@@ -59,7 +59,7 @@ local TABLES = {
   saga_steps = { erased = "message_json failure_reason", key = "saga_id",
     host = "saga_type step_name state operator_json" },
   schedules = { erased = "last_error", host = "schedule_name definition former wanted timing event_type former_name" },
-  schema_version = {},
+  schema_version = { host = "migration_key" },
   script_versions = { host = "host_name version outcome changes error" },
   source_gaps = { host = "source_name partition_set" },
   sources = { host = "source_name anchor_rows" },

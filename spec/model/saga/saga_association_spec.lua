@@ -217,6 +217,15 @@ dialect.each(function(database)
       assert.same({ { B = "4" }, {} }, { seen(), rig:waiting() })
     end)
 
+    it("releases a message in doubt whose reason an erasure has replaced", function()
+      start { unknown = "ignore" }
+      give { { order = "A", broken = true }, { shipment = "S" } }
+      rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_reason = 'association: (erased)' \z
+        WHERE message_position = 2"
+      resolve("delete", 1)
+      assert.same({}, rig:waiting())
+    end)
+
     it("does not yield a value to a message that has just become a dead letter", function()
       rig, sent = kit.start(database, (script { policy = "dead_letter" }
         :gsub("attempts = 1", "attempts = 2, delay = '10s', jitter = 0"):gsub("moontide.permanent ", ""))), 0
