@@ -168,7 +168,8 @@ enum status keys_check(const struct keys *keys, const char *table,
 }
 
 enum status keys_require(struct db *db, const struct names *names,
-                         const struct log *log, struct diag *diag)
+                         table_bits absent, const struct log *log,
+                         struct diag *diag)
 {
     struct keys keys = KEYS_EMPTY;
     enum status status;
@@ -181,7 +182,7 @@ enum status keys_require(struct db *db, const struct names *names,
         const char *name = names_table(names, i, &like);
         struct diag missing;
 
-        if (name == NULL)
+        if (name == NULL || (absent & TABLE_BIT(like)) != 0)
             continue;
         if ((KEYS_OF_APPENDS & TABLE_BIT(like)) == 0)
             status = keys_check(&keys, name, like, diag);

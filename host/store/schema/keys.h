@@ -32,10 +32,11 @@ void keys_free(struct keys *keys);
 enum status keys_check(const struct keys *keys, const char *table,
                        enum table_id like, struct diag *diag) MUST_CHECK;
 
-/** Reads the keys, and checks all tables except KEYS_OF_APPENDS. With a `log`,
- * it warns about those. */
+/** Reads the keys, and checks all tables that are not `absent`. It only warns
+ * about KEYS_OF_APPENDS, if there is a `log`. */
 enum status keys_require(struct db *db, const struct names *names,
-                         const struct log *log, struct diag *diag) MUST_CHECK;
+                         table_bits absent, const struct log *log,
+                         struct diag *diag) MUST_CHECK;
 
 /** Hosts can read these tables without unique keys, so the keys are checked
  * only before an append. */

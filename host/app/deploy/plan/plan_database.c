@@ -11,8 +11,7 @@ enum status plan_database_tables(struct plan *plan, struct diag *diag)
     struct application *app = plan->app;
     const bool previews = plan->occasion == PLAN_PREVIEW;
     const enum status status = keys_require(app->db, &app->settings->names,
-                                            TABLES_ALL & ~KEYS_OF_APPENDS &
-                                                ~plan->absent,
+                                            plan->absent,
                                             previews ? NULL : &app->log, diag);
 
     /* A host has made this check when it opened the database. */
