@@ -104,17 +104,38 @@ static bool has_seed_rows(enum table_id like)
 
 enum target { TARGET_EMPTY, TARGET_UNFINISHED, TARGET_USED };
 
+/* Its tables would lack columns. An unfinished copy has no version that shows
+ * this. */
+static enum status refuse_older(struct copy *c, struct db *db,
+                                const char *versions, struct diag *diag)
+{
+    struct db_shape shape;
+    bool exists;
+    const enum status status = db_describe_table(db, versions, &c->plan.arena,
+                                                 &shape, &exists, diag);
+
+    if (status != STATUS_OK || !exists ||
+        db_shape_find(&shape, "migration_step") != NULL)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "%s has the tables of an earlier release: copy into a new "
+                    "database or schema",
+                    db_url_shown(db));
+}
+
 static enum status inspect_target(struct copy *c, struct db *db,
                                   enum target *target, const char **used,
                                   struct diag *diag)
 {
     const struct names *names = &c->to->settings->names;
     int64_t version = 0, rows = 0;
+    const char *versions = copy_plan_find(&c->plan, COPY_TO,
+                                          names->table[TABLE_SCHEMA_VERSION]);
     bool found;
-    enum status status = STATUS_OK;
+    enum status status = versions != NULL ? refuse_older(c, db, versions, diag)
+                                          : STATUS_OK;
 
-    if (copy_plan_find(&c->plan, COPY_TO, names->table[TABLE_SCHEMA_VERSION]) !=
-        NULL)
+    if (status == STATUS_OK && versions != NULL)
         status = fill_query(db, names, SQL_SCHEMA_VERSION_READ, &version,
                             &found, diag);
     *target = version == SCHEMA_VERSION_COPYING ? TARGET_UNFINISHED

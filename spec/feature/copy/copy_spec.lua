@@ -146,6 +146,15 @@ dialect.each(function(database)
       end
     end
 
+    it("refuses a target that an earlier release has left unfinished", function()
+      start(dialect.sqlite())
+      local target = empty(database)
+      target:execute "CREATE TABLE MOONTIDE_SCHEMA (id INTEGER, version INTEGER)"
+      target:execute "INSERT INTO MOONTIDE_SCHEMA VALUES (1, 1000000)"
+      assert.matches("tables of an earlier release", app:fails(3, "copy", "--to", target.url, "--leave-behind"))
+      assert.equal(1, #target:tables())
+    end)
+
     it("changes nothing in the source or in a dry run, and can be repeated", function()
       start(dialect.sqlite())
       local target, bytes = empty(database), app:read "moontide.db"
