@@ -47,7 +47,7 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       -- The run waits for a partition of an instance that never expires.
       app.db:execute [[INSERT INTO PARTITION_INSTANCES (instance_id, started_at, last_heartbeat, expires_at,
-        schema_version) VALUES ('other', '2020-01-01', '2020-01-01', '9000-01-01', 3)]]
+        schema_version) VALUES ('other', '2020-01-01', '2020-01-01', '2100-01-01', 3)]]
       app.db:execute "UPDATE PARTITION_OWNERSHIP SET instance_id = 'other'"
       app:append { ADDED }
       local run = app:start("run", "--until-idle")

@@ -74,7 +74,7 @@ struct db {
     enum meter_item before_reading;
 
     struct {
-        enum sql_statement query;
+        const struct db_sql *query;
         db_guard_fn judge; /* NULL unless an answer is missing */
         bool failed;
         struct diag failure;

@@ -18,11 +18,11 @@ static enum status take_answer(void *arg, struct db_rows *row,
 
 static enum status ask(struct db *db, struct diag *diag)
 {
-    return db_queue_query(db, (struct db_statement){.name = db->guard.query},
-                          take_answer, db, -1, diag);
+    return db_queue_query(db, DB_BIND(db->guard.query), take_answer, db, -1,
+                          diag);
 }
 
-void db_guard(struct db *db, enum sql_statement query, db_guard_fn judge)
+void db_guard(struct db *db, const struct db_sql *query, db_guard_fn judge)
 {
     db->guard.query = query;
     db->guard.judge = judge;

@@ -11,10 +11,10 @@
 /** Judges the query's row. It must not use the connection. */
 typedef enum status (*db_guard_fn)(struct db_rows *row, struct diag *diag);
 
-/** Queues the query, which has no parameters and returns exactly one row. If it
- * gets no answer, the commit repeats it. Once `judge` has failed, every call
- * on this handle returns that failure, even after db_reopen. */
-void db_guard(struct db *db, enum sql_statement query, db_guard_fn judge);
+/** Queues the borrowed query, which has no parameters and returns exactly one
+ * row. If it gets no answer, the commit repeats it. Once `judge` has failed,
+ * every call on this handle returns that failure, even after db_reopen. */
+void db_guard(struct db *db, const struct db_sql *query, db_guard_fn judge);
 
 /** The failure of `judge`, or NULL. */
 const struct diag *db_guard_failure(const struct db *db);

@@ -28,7 +28,7 @@ static enum status judge(struct db_rows *row, struct diag *diag)
 
 void schema_guard(struct db *db)
 {
-    db_guard(db, SQL_SCHEMA_OLDEST_PROGRAM, judge);
+    db_guard(db, db_sql_of(db, SQL_SCHEMA_OLDEST_PROGRAM), judge);
 }
 
 bool schema_guard_refused(const struct diag *diag)

@@ -89,6 +89,7 @@ dialect.servers(function(database)
     reaches(2, "COMMAND_RESULTS", function() return api:post(ADD, { by = 1 }) end)
     reaches(3, "COMMAND_RESULTS", function() return keyed(1) end)
     reaches(4, "COMMAND_RESULTS", function() return keyed(0) end)
+    reaches(2, "INSERT INTO", function() return api:post("/v1/events", http.added "B") end)
     for _, has_key in ipairs { false, true } do
       reaches(has_key and 4 or 3, "COMMAND_RESULTS", function()
         keys = keys + 1

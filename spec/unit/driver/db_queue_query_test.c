@@ -1,6 +1,7 @@
 /* Queued queries, and other statements that share a round trip. */
 /* Tags: #wide */
 #include "db_support.h"
+#include "driver/db/db_guard.h"
 #include "driver/db/db_lend.h"
 #include "driver/db/db_queue_query.h"
 #include "driver/db/mysql/mysql_client.h"
@@ -194,6 +195,51 @@ static void a_borrowers_lock_wait_survives_a_rollback(void **state)
     f->db = owner;
 }
 
+static enum status at_most_three(struct db_rows *row, struct diag *diag)
+{
+    return db_get_int64(row, 0) <= 3 ? STATUS_OK
+                                     : diag_set(diag, STATUS_REFUSED, "full");
+}
+
+static void a_guard_needs_no_round_trip_of_its_own(void **state)
+{
+    struct fixture *f = *state;
+    const struct db_sql count = sql_of("SELECT count(*) FROM t");
+    int64_t trips[4];
+
+    fill(f);
+    for (int i = 0; i < 4; i++) { /* the first two prepare the statements */
+        trips[i] = db_round_trips(f->db);
+        if (i % 2 == 1)
+            db_guard(f->db, &count, at_most_three);
+        begin(f);
+        assert_int_equal(number(f, "SELECT max(a) FROM t"), 3);
+        commit(f);
+        trips[i] = db_round_trips(f->db) - trips[i];
+    }
+    if (pipelines(f))
+        assert_int_equal(trips[3], trips[2]);
+}
+
+static void a_guard_prevents_a_commit_even_if_it_was_dropped(void **state)
+{
+    struct fixture *f = *state;
+    const struct db_sql count = sql_of("SELECT count(*) + 1 FROM t");
+    enum status status;
+
+    fill(f);
+    db_guard(f->db, &count, at_most_three);
+    db_rollback(f->db);
+    status = db_begin(f->db, &f->diag);
+    if (status == STATUS_OK) {
+        insert_later(f, 10, 0);
+        status = db_commit_begin(f->db, &f->diag);
+    }
+    assert_int_equal(status, STATUS_REFUSED);
+    assert_string_equal(db_guard_failure(f->db)->message, "full");
+    assert_int_equal(db_begin(f->db, &f->diag), STATUS_REFUSED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -204,6 +250,8 @@ int main(void)
         on_postgres(a_refusal_cannot_deny_a_commit_that_was_sent),
         on_every_driver(large_parameters_can_follow_a_large_result),
         on_every_driver(the_end_of_a_read_is_not_awaited),
+        on_every_driver(a_guard_needs_no_round_trip_of_its_own),
+        on_every_driver(a_guard_prevents_a_commit_even_if_it_was_dropped),
         on_postgres(a_borrowers_lock_wait_survives_a_rollback),
     };
 
