@@ -1,6 +1,7 @@
 -- One cause, one id: work that a failover has lost gets the same ids when it is done again.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
+local kit = require "spec.support.kit"
 
 local SCRIPT = [[
 local moontide = require "moontide"
@@ -144,4 +145,22 @@ describe("the ids that receivers see", function()
       WHERE consumer_id IN (SELECT id FROM CONSUMERS WHERE consumer_name = 'mail')]]
     assert.equal(13, select(2, sent(app)))
   end)
+end)
+
+it("a running host adopts a name of the installation that was stored while it was paused", function()
+  local function delivery_id(name)
+    local rig = kit.start(dialect.sqlite(), [[return moontide.listener "call" { start = "beginning", on = {
+      Woken = function() end, Granted = function(_, ctx) ctx:emit("Key", { ctx.delivery_id }) end } }]])
+    if name then rig:query("INSERT INTO MOONTIDE_STATE VALUES ('installation', '', '00000001', ?)", "0 " .. name) end
+    rig.host:advance "3m"
+    rig:append("A", "Woken", {})
+    rig:run()
+    rig:append("A", "Granted", {}, { id = EVENT.id })
+    rig:run()
+    local id = rig.host:emitted "Key"[1].payload[1]
+    rig:close()
+    return id
+  end
+  assert.equal(delivery_id(), delivery_id())
+  assert.not_equal(delivery_id(), delivery_id "other")
 end)

@@ -26,6 +26,19 @@ dialect.each(function(database)
       app.db:execute "UPDATE MOONTIDE_SCHEMA SET version = version + 1, oldest_program = oldest_program + 1"
     end
 
+    -- Waits until the supervisor is connected, and has taken over the worker's heartbeats.
+    local function start(...)
+      local host = await.running(app, ...)
+      await.value(host, app.db, "SELECT count(*) FROM SCRIPT_VERSIONS", "1")
+      for _ = 1, 3 do
+        local last = app.db:value "SELECT last_heartbeat FROM PARTITION_INSTANCES"
+        await.state(host, "a heartbeat", function()
+          return app.db:value "SELECT last_heartbeat FROM PARTITION_INSTANCES" ~= last
+        end)
+      end
+      return host
+    end
+
     local function assert_refused(host)
       local result = host:wait(60)
       assert.equal(3, result.code, result.err)
@@ -33,13 +46,28 @@ dialect.each(function(database)
     end
 
     it("exits at its next heartbeat, which it does not store", function()
-      local host = await.running(app, "run")
+      local host = start("run")
       await.frozen(host, app.db)
       local beat = app.db:value "SELECT max(last_heartbeat) FROM PARTITION_INSTANCES"
       exclude()
       host:signal_all "CONT"
       assert_refused(host)
       assert.equal(0, app:count(("PARTITION_INSTANCES WHERE last_heartbeat > '%s'"):format(beat)))
+    end)
+
+    it("lets no fenced worker join again #wide", function()
+      local host = start("run")
+      local worker = host:worker()
+      await.frozen(host, app.db)
+      exclude()
+      app.db:execute "DELETE FROM PARTITION_MEMBERS; DELETE FROM PARTITION_INSTANCES"
+      process.signal(worker, "CONT")
+      await.state(host, "the worker's exit", function()
+        return process.read_file("/proc/" .. worker .. "/stat"):find "%) Z " or app:count "PARTITION_INSTANCES" > 0
+      end)
+      assert.equal(0, app:count "PARTITION_INSTANCES")
+      host:signal_all "CONT"
+      assert_refused(host)
     end)
 
     it("exits without a supervisor too #wide", function()
@@ -98,7 +126,7 @@ dialect.each(function(database)
       it("exits if the migration ran while it was disconnected #wide", function()
         app:ok("run", "--until-idle")
         local proxied = proxy.start(app, {})
-        local host = await.running(app, "run", "--database", proxied.url)
+        local host = start("run", "--database", proxied.url)
         proxied:leave()
         await.outage(host)
         exclude()
