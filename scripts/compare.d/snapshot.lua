@@ -45,7 +45,8 @@ return function(host)
       local sql = ("SELECT %s FROM %s"):format(columns, quote .. found.name .. quote)
       local rows = host:query(sql)
       for _, row in ipairs(rows) do
-        if row.saga_type then row.version = nil end -- in a saga's separate table; it starts at random
+        -- In a saga's separate table, the version starts at random, and 0.7.0 has no revision.
+        if row.saga_type then row.version, row.revision = nil, nil end
       end
       tables[found.name:lower()] = moontide.array(rows)
     end
