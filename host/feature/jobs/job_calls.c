@@ -38,7 +38,7 @@ static enum status take_call(void *arg, struct db_rows *row, struct diag *diag)
 
     (void)diag;
     if (place == MAP_ABSENT || db_is_null(row, 7))
-        return STATUS_OK; /* an earlier release has deleted the saga */
+        return STATUS_OK; /* the saga was deleted */
     call = &l->calls[place];
     call->message.payload = arena_copy(l->arena, db_get_text(row, 3));
     call->message.metadata = arena_copy(l->arena, db_get_text(row, 4));

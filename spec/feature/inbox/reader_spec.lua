@@ -281,12 +281,12 @@ dialect.each(function(database)
 
     it("acknowledges nothing while the database refuses the batch", function()
       app:ok("run", "--until-idle")
-      app:start("run", "--workers", "0") -- a worker that starts late would recreate the table
+      app:start("run", "--workers", "0") -- a worker that starts late would refuse the schema
       server:send(topic, { message "1" })
       await("stored", 1)
       app.db:execute "ALTER TABLE MOONTIDE_INBOX RENAME TO away"
       server:send(topic, { message "2" })
-      await("error", "string")
+      process.wait_until(function() return app:count "MOONTIDE_INBOX_STATE WHERE last_error IS NOT NULL" == 1 end, 60)
       app.db:execute "ALTER TABLE away RENAME TO MOONTIDE_INBOX"
       await("stored", 2)
     end)

@@ -120,6 +120,22 @@ dialect.each(function(database)
       assert.matches("^crash: ", rig.host:jobs()[1].last_error)
     end)
 
+    it("runs alone after its lease has expired, whatever the text of its error", function()
+      start [[typed "Said", listen("a", {}, function(_, ctx)
+        local waiting = ctx:query "SELECT id FROM MOONTIDE_JOBS WHERE status = 'pending'"
+        note("waiting", { payload = { n = tostring(#waiting) } }, ctx)
+      end)]]
+      rig.say "a b c"
+      rig:query [[UPDATE MOONTIDE_JOBS SET status = 'running', claim_token = id, attempts = 1
+        WHERE ordering_key <> 'c']]
+      rig.host:call("jobs.pause", { listener = "a" })
+      after "1s"
+      rig:query "UPDATE MOONTIDE_JOBS SET last_error = 'erased' WHERE last_error IS NOT NULL"
+      rig.host:call("jobs.resume", { listener = "a" })
+      rig:run()
+      assert.equal("2 1 0", rig.noted "waiting")
+    end)
+
     it("fails after max_age, which a retry starts again", function()
       start 'typed "Said", listen("a", { max_age = "1h" })'
       rig.say "a"

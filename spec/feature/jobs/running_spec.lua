@@ -150,7 +150,7 @@ dialect.each(function(database)
     app:ok("run", "--until-idle")
     local requests, job = sink:requests(), app:json("jobs", "--status", "done").jobs[1]
     assert.same({ 2, 2, 1 }, { #requests, job.attempts, app:count "ledger" })
-    assert.same({ job.id, job.id }, { requests[1].headers["idempotency-key"], requests[2].headers["idempotency-key"] })
+    for _, request in ipairs(requests) do assert.equal(job.delivery_id, request.headers["idempotency-key"]) end
   end)
 
   if database.name == "postgres" then
@@ -208,8 +208,10 @@ dialect.each(function(database)
     declare 'listen("mail", {}, call)'
     sink:answer {}
     local host = await.running(app, "run", "--workers", "0")
+    app:ok("jobs", "pause", "mail")
+    say "a" -- a subcommand would refuse the damaged table
     app.db:execute "ALTER TABLE MOONTIDE_CALL_KEYS RENAME COLUMN saved_at TO hidden"
-    say "a"
+    app.db:execute "UPDATE MOONTIDE_JOB_LISTENERS SET paused_at = NULL"
     await.problem(host, "saved_at")
     process.pause(300) -- time for a request to arrive
     assert.same({}, sink:requests())
