@@ -104,10 +104,8 @@ scenario.each(function(database)
 
       it("is refused and left unchanged by other subcommands, and migrated by run #wide", function()
         local before = app.db:shape()
-        for _, line in ipairs { "status", "events", "jobs list", "dead-letters list", "sagas list", "pause nobody" } do
-          local answer = scenario.ask(app, line)
-          assert.equal(3, answer.code, line)
-          assert.matches("schema upgrade", answer.output[1].error.message)
+        for subcommand in ("status events append emit jobs dead-letters sagas outbox tags"):gmatch "%S+" do
+          assert.matches("schema upgrade", app:fails(3, subcommand))
         end
         assert.same(before, app.db:shape())
         assert.matches("migrated the schema", app:moontide("run", "--until-idle").err)

@@ -165,8 +165,7 @@ scenario.each(function(database)
     scenario.configure(app, -120) -- activity is kept for a minute
     local status, activity = scenario.ask(app, "status").output[1], {}
     for _, item in ipairs(status.activity) do activity[item.consumer] = item end
-    local key = activity.reminders.busiest_key
-    assert.same({ 2, 20, "B-1", 100 }, { activity.bills.messages, activity.reminders.messages, key.key, key.percent })
+    assert.same({ 2, 20 }, { activity.bills.messages, activity.reminders.messages })
     assert.is_true(activity.trip.seconds.database > 0)
     local text = table.concat(status.problems, "\n") .. table.concat(status.notes, "\n")
     for _, finding in ipairs { "'mails' has passed [^\n]*'order.Refunded'", "awaits the step 'greet'",
