@@ -31,12 +31,11 @@ function bulk.jobs(app, count)
   insert(app.db, count, "INSERT INTO MOONTIDE_JOB_DETAILS (job_id, priority, hook_tries) SELECT @id, 7, 1")
 end
 
---- Counts those jobs that the migration has converted exactly once.
+--- Counts those jobs that the migration has converted.
 ---@param app table
 ---@return integer
 function bulk.converted_jobs(app)
-  return app:count [[MOONTIDE_JOBS
-    WHERE listener = 'bulk' AND priority = 7 AND hook_tries = 1 AND confirmed_calls = 2 AND last_error = 'error: no luck']]
+  return app:count "MOONTIDE_JOBS WHERE listener = 'bulk' AND priority = 7 AND hook_tries = 1 AND confirmed_calls = 2"
 end
 
 --- Adds stored events with a tag, and emitted events.

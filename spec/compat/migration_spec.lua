@@ -2,6 +2,7 @@
 local bulk = require "spec.compat.bulk"
 local json = require("moontide").json
 local new_gate = require "spec.compat.gate"
+local process = require "spec.support.process"
 local scenario = require "spec.compat.scenario"
 local structure = require "spec.compat.structure"
 
@@ -42,28 +43,38 @@ local function assert_same_answers(app)
   assert(#differences == 0, table.concat(differences, "\n"))
 end
 
+-- Ignores the order, and reports only the differences.
+local function assert_same_items(expected, found, what)
+  local missing, unexpected = { unpack(expected) }, {}
+  for _, item in ipairs(found) do
+    local at = 1
+    while missing[at] and missing[at] ~= item do at = at + 1 end
+    if table.remove(missing, at) == nil then unexpected[#unexpected + 1] = item end
+  end
+  assert(#missing + #unexpected == 0,
+    ("%s\nmissing:\n%s\nunexpected:\n%s"):format(what, table.concat(missing, "\n"), table.concat(unexpected, "\n")))
+end
+
 local function assert_fresh_schema(database, app)
   local fresh = scenario.new(database, app.version)
   app:on_close(function() fresh:close() end)
   scenario.configure(fresh, 60)
   fresh:ok("schema", "upgrade")
   local expected, found = structure(fresh.db), structure(app.db)
-  for name, definitions in pairs(expected) do assert.same(definitions, found[name], name) end
+  for name, definitions in pairs(expected) do assert_same_items(definitions, found[name] or {}, name) end
   -- The other tables belong to the application.
   for name in pairs(found) do assert(expected[name] or not name:find "^moontide_", name .. " was not dropped") end
 end
 
 local function assert_same_keys(app)
-  local finish = dofile(scenario.fixture(LAST, "finish.lua"))
-  local missing, unexpected = {}, {}
-  for line in io.lines(scenario.fixture(LAST, app.db.name .. ".keys")) do missing[#missing + 1] = line end
-  for line in finish(app):gmatch "[^\n]+" do
-    local at = 1
-    while missing[at] and missing[at] ~= line do at = at + 1 end
-    if table.remove(missing, at) == nil then unexpected[#unexpected + 1] = line end
+  local function lines(text)
+    local list = {}
+    for line in text:gmatch "[^\n]+" do list[#list + 1] = line end
+    return list
   end
-  assert(#missing + #unexpected == 0,
-    ("missing:\n%s\nunexpected:\n%s"):format(table.concat(missing, "\n"), table.concat(unexpected, "\n")))
+  local finish = dofile(scenario.fixture(LAST, "finish.lua"))
+  local recorded = process.read_file(scenario.fixture(LAST, app.db.name .. ".keys"))
+  assert_same_items(lines(recorded), lines(finish(app)), "keys")
 end
 
 local function progress(app)

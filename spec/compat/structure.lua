@@ -13,7 +13,9 @@ local QUERIES = {
       WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r']],
     [[SELECT conrelid::regclass::text AS owner, pg_get_constraintdef(oid) AS definition FROM pg_constraint
       WHERE connamespace = current_schema()::regnamespace]],
-    "SELECT tablename AS owner, indexdef AS definition FROM pg_indexes WHERE schemaname = current_schema()",
+    -- A dump moves the casts in the condition of an index.
+    [=[SELECT tablename AS owner, regexp_replace(indexdef, '::(character varying|text(\[\])?)|[()]', '', 'g')
+      AS definition FROM pg_indexes WHERE schemaname = current_schema()]=],
     [[SELECT '' AS owner, concat(pg_get_functiondef(oid), obj_description(oid, 'pg_proc')) AS definition FROM pg_proc
       WHERE pronamespace = current_schema()::regnamespace AND oid NOT IN (SELECT tgfoid FROM pg_trigger)]],
   },
@@ -29,7 +31,7 @@ local QUERIES = {
   },
 }
 
---- Returns the sorted definitions by table name in lower case. Routines have the name "".
+--- Returns the definitions by table name in lower case. Routines have the name "".
 ---@param db table
 ---@return table<string, string[]>
 return function(db)
@@ -43,6 +45,5 @@ return function(db)
       table.insert(tables[owner], definition)
     end
   end
-  for _, definitions in pairs(tables) do table.sort(definitions) end
   return tables
 end
