@@ -17,7 +17,7 @@ local QUERIES = {
     [=[SELECT tablename AS owner, regexp_replace(indexdef, '::(character varying|text(\[\])?)|[()]', '', 'g')
       AS definition FROM pg_indexes WHERE schemaname = current_schema()]=],
     [[SELECT '' AS owner, concat(pg_get_functiondef(oid), obj_description(oid, 'pg_proc')) AS definition FROM pg_proc
-      WHERE pronamespace = current_schema()::regnamespace AND oid NOT IN (SELECT tgfoid FROM pg_trigger)]],
+      WHERE pronamespace = current_schema()::regnamespace]],
   },
   mysql = {
     [[SELECT table_name AS owner, concat_ws(' ', column_name, column_type, is_nullable, collation_name, column_default,
