@@ -59,8 +59,9 @@ def observe(seed: int, number: int, upgrades: bool, trial: Trial) -> Observation
         if turn:
             trial.run(program, "schema", "upgrade", "--database", url)
         trial.write({"plan.json": json.dumps(plan), "drive.lua": DRIVER})
-        lines += trial.run(program, "lua", "drive.lua", str(trial.folder), COMPARE_URL=url,
-                           COMPARE_DRIVER=str(product.HERE / "driver.lua")).stdout.splitlines()
+        done = trial.run(program, "lua", "drive.lua", str(trial.folder), COMPARE_URL=url,
+                         COMPARE_DRIVER=str(product.HERE / "driver.lua"))
+        lines += done.stdout.split("\n")[:-1]  # splitlines would also split at U+2028 in a value
     seen: dict[str, object] = {}
     for run, (defined, line) in enumerate(zip(prediction.runs, lines, strict=True), 1):
         facts = observation.read(application, json.loads(line))
