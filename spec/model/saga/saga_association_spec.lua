@@ -308,8 +308,8 @@ dialect.each(function(database)
       give { { shipment = "S" } }
       rig:query [[INSERT INTO MOONTIDE_SAGA_ASSOCIATIONS (saga_type, name, value, saga_id, instance_id)
         SELECT saga_type, 'shipment', 'S', saga_id, id FROM SAGA_INSTANCES]]
-      resolve("retry", 3)
-      assert.same({ { A = "1 3" }, {} }, { seen(), rig:waiting() })
+      resolve("retry", 2)
+      assert.same({ { A = "1 2" }, {} }, { seen(), rig:waiting() })
     end)
 
     it("takes replies to steps and requests by an association #slow", function()
