@@ -33,5 +33,25 @@ dialect.only("postgres", function(database)
       assert.error_matches(function() append("spec.thing", "More") end, "is closed")
       assert.equal(4, app:count())
     end)
+
+    it("cannot emit a job's payload as a captured event, although it may not read the typed types", function()
+      app = application.new { database = database, handlers = { ["all.lua"] = [[
+        local m = require "moontide"
+        return m.event_type "Due" { store = "typed", fields = { n = m.types.integer() } }]] } }
+      app:ok("run", "--until-idle")
+      local user = restricted.new(app, database)
+      user:grant("USAGE", "SCHEMA " .. app.db.schema)
+      user:grant("SELECT, INSERT", "EVENT_CAPTURE_RECORDS")
+      user:grant("SELECT, USAGE", "EVENT_CAPTURE_GLOBAL_POSITION")
+      user:grant("SELECT", "PARTITION_METADATA, HIGH_WATER_MARK_STORE")
+
+      local function emit(event_type)
+        app.db:execute(("BEGIN; SET LOCAL ROLE %s; SELECT moontide_emit('%s', '{}'); COMMIT")
+          :format(user.who, event_type))
+      end
+      emit "Noted"
+      assert.error_matches(function() emit "Due" end, "is a typed event")
+      assert.equal(1, app:count "EVENT_CAPTURE_RECORDS")
+    end)
   end)
 end)

@@ -65,11 +65,13 @@ dialect.only("postgres", function()
     end)
   end
 
-  it("warns and runs if its role may not replace an outdated routine", function()
+  it("is refused if its role may not replace an outdated routine", function()
     app:append { {} }
     server:value [[DROP FUNCTION moontide_time; CREATE ROLE guest LOGIN;
       GRANT ALL ON ALL TABLES IN SCHEMA public TO guest; GRANT ALL ON ALL SEQUENCES IN SCHEMA public TO guest]]
-    assert.matches("outdated", app:expect(0, "run", "--until-idle", "--database", as "guest").err)
+    assert.matches("outdated", app:fails(3, "run", "--until-idle", "--database", as "guest"))
+    app:ok("schema", "upgrade")
+    app:ok("run", "--until-idle", "--database", as "guest")
     assert.equal(1, ledger.count(app))
   end)
 

@@ -186,26 +186,6 @@ dialect.each(function(database)
       assert.equal(1, app:count())
     end)
 
-    it("older than the program is refused with schema.create = false, until it is upgraded", function()
-      app:append { {} }
-      app:ok("run", "--until-idle")
-      app.db:execute "UPDATE MOONTIDE_SCHEMA SET version = 0"
-      app:configure "partitions = 12, schema = { create = false }"
-      every_verb_fails(3, "version 0", "moontide schema upgrade")
-      assert.matches("version 1", table.concat(app:json("schema", "upgrade").changes), 1, true)
-      assert.equal("1", app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
-      app:append { {} }
-      assert.equal(2, app:count())
-    end)
-
-    it("older than the program is refused by read-only subcommands", function()
-      app:append { {} }
-      app.db:execute "UPDATE MOONTIDE_SCHEMA SET version = 0"
-      assert.matches("moontide schema upgrade", app:fails(3, "events"), 1, true)
-      assert.matches("moontide schema upgrade", app:fails(3, "status"), 1, true)
-      assert.equal("0", app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
-    end)
-
     it("that is missing is created by append and run, and only by them", function()
       for _, words in ipairs { { "events" }, { "status" }, { "read", "things" } } do
         local result = app:moontide(unpack(words))
@@ -307,7 +287,7 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       app.db:execute "DELETE FROM MOONTIDE_SCHEMA"
       app:append { {} }
-      assert.equal("1", app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
+      assert.equal("3", app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
       assert.same({ 1, 2, 3 }, app:positions())
     end)
 

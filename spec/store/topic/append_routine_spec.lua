@@ -36,7 +36,8 @@ dialect.servers(function(database)
     it(("a routine that is %s is installed by a start and by schema upgrade"):format(state), function()
       for _, words in ipairs { { "run", "--until-idle" }, { "schema", "upgrade" } } do
         damage()
-        local err = app:expect(0, "run", "--until-idle", { env = { MOONTIDE_SCHEMA_CREATE = "false" } }).err
+        local err = app:expect(state == "outdated" and 3 or 0, "run", "--until-idle",
+          { env = { MOONTIDE_SCHEMA_CREATE = "false" } }).err
         assert.equal(state, err:match "outdated" or "missing")
         assert.is_false(accepts "1")
         app:ok(unpack(words))

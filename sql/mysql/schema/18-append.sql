@@ -32,7 +32,7 @@ CREATE OR REPLACE PROCEDURE ${append_routine}(
     IN expected LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin,
     IN events LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin)
     MODIFIES SQL DATA
-    COMMENT 'moontide routine version 5'
+    COMMENT 'moontide routine version 6'
 BEGIN
     DECLARE alone BOOLEAN DEFAULT @@autocommit = 1 AND @@in_transaction = 0;
     DECLARE has_savepoint, same BOOLEAN DEFAULT FALSE;
@@ -312,16 +312,12 @@ BEGIN
                  WHERE x.event_id = its_id
                   LOCK IN SHARE MODE;
             END IF;
-            -- The original of an erased event is a repeat. The table of erased
-            -- events is optional.
+            -- The original of an erased event is a repeat.
             IF same AND NOT same_content THEN
-                BEGIN
-                    DECLARE CONTINUE HANDLER FOR 1142, 1146 SET same = FALSE;
-                    SELECT COUNT(*) > 0 INTO same
-                      FROM ${erased_events_table} AS x
-                     WHERE x.event_id = its_id
-                      LOCK IN SHARE MODE;
-                END;
+                SELECT COUNT(*) > 0 INTO same
+                  FROM ${erased_events_table} AS x
+                 WHERE x.event_id = its_id
+                  LOCK IN SHARE MODE;
             END IF;
             -- An event in another table belongs to another aggregate type.
             -- A dropped or unreadable table must not stop this writer.
@@ -340,14 +336,10 @@ BEGIN
 
         IF its_position IS NULL THEN
             IF closable IS NULL AND (closed OR e.type = 'stream.Closed') THEN
-                BEGIN
-                    -- The table is optional.
-                    DECLARE CONTINUE HANDLER FOR 1146 SET closable = FALSE;
-                    SELECT COUNT(*) > 0 INTO closable
-                      FROM ${state_table} AS s
-                     WHERE s.kind = 'closable' AND s.name = wanted_type
-                      LOCK IN SHARE MODE;
-                END;
+                SELECT COUNT(*) > 0 INTO closable
+                  FROM ${state_table} AS s
+                 WHERE s.kind = 'closable' AND s.name = wanted_type
+                  LOCK IN SHARE MODE;
             END IF;
             IF closed AND closable THEN
                 SET fault = CONCAT('stream ', LEFT(wanted_type, 30), ' "',

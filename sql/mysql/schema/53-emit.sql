@@ -91,7 +91,7 @@ CREATE PROCEDURE ${emit_routine}_body(
     OUT its_position BIGINT,
     OUT was_stored BOOLEAN)
     MODIFIES SQL DATA
-    COMMENT 'moontide routine version 1'
+    COMMENT 'moontide routine version 2'
 BEGIN
     DECLARE written_at DATETIME(6) DEFAULT UTC_TIMESTAMP(6);
     DECLARE fault VARCHAR(500) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin;
@@ -113,11 +113,8 @@ BEGIN
 
     SET its_revision = COALESCE(its_revision, 0);
     -- The listeners of a typed event would never see a captured one.
-    BEGIN
-        DECLARE CONTINUE HANDLER FOR 1142, 1146 BEGIN END;
-        SELECT COUNT(*) INTO typed FROM ${typed_types_table} AS t
-         WHERE t.event_type = its_type;
-    END;
+    SELECT COUNT(*) INTO typed FROM ${typed_types_table} AS t
+     WHERE t.event_type = its_type;
     SET fault = CASE
         WHEN COALESCE(CHAR_LENGTH(its_type), 0) NOT BETWEEN 1 AND 255
              OR LOCATE(CHAR(0), CAST(its_type AS BINARY)) > 0 THEN

@@ -3,7 +3,7 @@
 -- not for: sqlite
 SELECT MAX(CASE WHEN routine_comment LIKE 'moontide routine version %'
                 THEN CAST(SUBSTRING_INDEX(routine_comment, ' ', -1) AS SIGNED)
-                ELSE 0 END) >= 1
+                ELSE 0 END) >= 2
   FROM information_schema.routines,
        (SELECT CASE WHEN '${event_capture_records_table}' = 'EVENT_CAPTURE_RECORDS'
                 THEN 'moontide_emit' ELSE 'emit_${event_capture_records_table}' END AS name) AS wrapper

@@ -2,7 +2,7 @@
 -- No row: the routine is missing, or the user has no privilege on it.
 -- not for: sqlite
 SELECT routine_comment LIKE 'moontide routine version %'
-       AND CAST(SUBSTRING_INDEX(routine_comment, ' ', -1) AS SIGNED) >= 5
+       AND CAST(SUBSTRING_INDEX(routine_comment, ' ', -1) AS SIGNED) >= 6
   FROM information_schema.routines
  WHERE routine_schema = DATABASE() AND routine_type = 'PROCEDURE'
    AND routine_name = CASE WHEN '${event_store_table}' = 'EVENT_STORE'

@@ -45,7 +45,7 @@ SET search_path FROM CURRENT
 SET standard_conforming_strings = on
 AS $append$
 #variable_conflict use_column
--- moontide routine version 8
+-- moontide routine version 9
 DECLARE
     of_type     CONSTANT text := $2;
     of_id       CONSTANT text := $3;
@@ -182,8 +182,7 @@ BEGIN
      WHERE e.aggregate_type = of_type AND e.aggregate_id = of_id
      ORDER BY e.sequence_no DESC LIMIT 1;
     last_no := coalesce(last_no, -1);
-    IF (closed OR 'stream.Closed' = ANY (types))
-       AND to_regclass('${state_table}') IS NOT NULL THEN
+    IF closed OR 'stream.Closed' = ANY (types) THEN
         IF has_table_privilege('${state_table}', 'SELECT') THEN
             closable := EXISTS (SELECT FROM ${state_table} AS s
                                  WHERE s.kind = 'closable' AND s.name = of_type);
@@ -278,10 +277,10 @@ BEGIN
                          coalesce(about::text, ''), 'UTF8')), 'hex'), 16)
                     THEN 'metadata'
                 END;
-                -- The original of an erased event is a repeat. The table of
-                -- erased events is optional.
-                IF rewritten IS NOT NULL AND has_table_privilege(
-                       to_regclass('${erased_events_table}'), 'SELECT') THEN
+                -- The original of an erased event is a repeat. A writer that
+                -- may not read the erased events gets the error below.
+                IF rewritten IS NOT NULL
+                   AND has_table_privilege('${erased_events_table}', 'SELECT') THEN
                     IF EXISTS (SELECT FROM ${erased_events_table} AS x
                                 WHERE x.event_id = stored.id) THEN
                         rewritten := NULL;

@@ -23,11 +23,12 @@ SET search_path FROM CURRENT
 SET standard_conforming_strings = on
 AS $emit$
 #variable_conflict use_variable
--- moontide routine version 2
+-- moontide routine version 3
 DECLARE
     now_is    CONSTANT timestamptz := clock_timestamp();
     fault     text;
     document  text;
+    typed     boolean;
     stored    record;
     hashed    bytea;
     partition bigint := 2166136261;
@@ -64,11 +65,14 @@ BEGIN
         END IF;
     END LOOP;
     -- The listeners of a typed event would never see a captured one.
-    IF has_table_privilege(to_regclass('${typed_types_table}'), 'SELECT') THEN
-        IF EXISTS (SELECT FROM ${typed_types_table} AS t
-                    WHERE t.event_type = type) THEN
-            fault := type || ' is a typed event; use ${enqueue_routine}';
-        END IF;
+    IF has_table_privilege('${typed_types_table}', 'SELECT') THEN
+        typed := EXISTS (SELECT FROM ${typed_types_table} AS t
+                          WHERE t.event_type = type);
+    ELSE
+        typed := ${emit_routine}_typed(type);
+    END IF;
+    IF typed THEN
+        fault := type || ' is a typed event; use ${enqueue_routine}';
     END IF;
     IF fault IS NOT NULL THEN
         RAISE EXCEPTION '%', fault USING ERRCODE = '22023';
@@ -165,12 +169,26 @@ BEGIN
 END
 $emit$;
 
+-- Whether a type is that of a typed event. It runs as its owner, so a writer
+-- needs no privilege on the table of the types.
+CREATE OR REPLACE FUNCTION ${emit_routine}_typed(type text) RETURNS boolean
+LANGUAGE plpgsql STABLE SECURITY DEFINER
+SET search_path = pg_catalog, pg_temp
+AS $typed$
+BEGIN
+    RETURN EXISTS (SELECT FROM ${typed_types_table} AS t WHERE t.event_type = type);
+END
+$typed$;
+
 -- FROM CURRENT keeps "$user", which would name the schema of each caller.
 DO $path$
+DECLARE
+    schemas CONSTANT text := (SELECT string_agg(quote_ident(s), ', ')
+                                FROM unnest(current_schemas(false)) AS s);
 BEGIN
     EXECUTE 'ALTER FUNCTION ${emit_routine}(text, json, text, json, uuid, '
-        'integer, timestamptz) SET search_path = '
-        || (SELECT string_agg(quote_ident(s), ', ')
-              FROM unnest(current_schemas(false)) AS s);
+        'integer, timestamptz) SET search_path = ' || schemas;
+    EXECUTE 'ALTER FUNCTION ${emit_routine}_typed(text) SET search_path = '
+        || schemas || ', pg_temp';
 END
 $path$;

@@ -2,7 +2,7 @@
 -- is missing, or the user has no privilege on it.
 -- not for: sqlite
 SELECT (coalesce(substring(p.prosrc FROM 'moontide routine version ([0-9]+)'),
-                 '0')::bigint >= 2 AND NOT @lost_schema(p))::int::bigint
+                 '0')::bigint >= 3 AND NOT @lost_schema(p))::int::bigint
   FROM pg_catalog.pg_proc AS p
  WHERE p.oid = to_regprocedure(
            CASE WHEN '${event_capture_records_table}' = 'EVENT_CAPTURE_RECORDS'
