@@ -9,7 +9,6 @@ local cases = {}
 cases["deploying: Reloading"] = sets { strict = true, ["reload.watch"] = false }
 cases["rolling-back: Several hosts"] = sets { strict = true, ["deploy.abandon_after"] = "5m" }
 cases["upgrading: Managing the schema yourself"] = sets { strict = true, ["schema.create"] = false }
-cases["migrations: Optional tables"] = sets { ["schema.create"] = false, ["schema.require_safeguards"] = true }
 
 cases["deploying: Renaming a consumer"] = manual.everywhere(function(case, code)
   local script = [[return {

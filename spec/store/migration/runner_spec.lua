@@ -8,7 +8,7 @@ local scenario = require "spec.compat.scenario"
 local WITHOUT_CREATE = { env = { MOONTIDE_SCHEMA_CREATE = "false" } }
 -- The statement with which a worker of 0.7.0 registers, without its upsert.
 local REGISTER = "INSERT INTO PARTITION_INSTANCES (instance_id, host_name, started_at, last_heartbeat, expires_at) \z
-  VALUES ('%s', 'old-machine', %s, %s, %s)"
+  VALUES ('%s', 'old-machine', '%s', '%s', '%s')"
 
 scenario.each(function(database)
   local app
@@ -34,7 +34,7 @@ scenario.each(function(database)
     register("live", os.time() - 1, os.time() + 3600)
     local shape = app.db:shape()
     local upgrade = awaiting_hosts()
-    app.db:execute("UPDATE PARTITION_INSTANCES SET last_heartbeat = " .. moment(os.time() + 1))
+    app.db:execute("UPDATE PARTITION_INSTANCES SET last_heartbeat = '" .. moment(os.time() + 1) .. "'")
     local result = upgrade:wait()
     assert.equal(3, result.code)
     assert.matches("is running on 'old%-machine'.*scale to zero", result.err)
@@ -46,7 +46,7 @@ scenario.each(function(database)
     register("killed", os.time() - 1, os.time() + 3600)
     local upgrade = awaiting_hosts()
     assert.equal(2, version())
-    app.db:execute("UPDATE PARTITION_INSTANCES SET expires_at = " .. moment(1))
+    app.db:execute("UPDATE PARTITION_INSTANCES SET expires_at = '" .. moment(1) .. "'")
     assert.equal(0, upgrade:wait().code)
     assert.equal(3, version())
   end)
@@ -84,6 +84,7 @@ scenario.each(function(database)
   end)
 
   it("can run in two programs at once #wide", function()
+    app.db:execute "INSERT INTO MOONTIDE_STATE VALUES ('ignored-starts', 'planted', '', '2 7')"
     local first, second = app:start("schema", "upgrade"), app:start("schema", "upgrade")
     for _, upgrade in ipairs { first, second } do
       local result = upgrade:wait()
@@ -91,8 +92,7 @@ scenario.each(function(database)
     end
     assert.equal(0, app:count "MOONTIDE_SCHEMA WHERE migration_step IS NOT NULL")
     -- A second conversion of a value would nest it.
-    assert.is_true(app:count "MOONTIDE_STATE WHERE kind = 'ignored-starts'" > 0)
-    assert.equal(0, app:count "MOONTIDE_STATE WHERE value LIKE '{\"count\":{%'")
+    assert.equal('{"count":2,"position":7}', app.db:value "SELECT value FROM MOONTIDE_STATE WHERE name = 'planted'")
   end)
 
   it("keeps every subcommand out until it has finished", function()
