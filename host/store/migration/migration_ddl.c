@@ -152,9 +152,9 @@ enum status migration_ddl_drop(struct db *db, const struct names *names,
     struct columns columns = COLUMNS_EMPTY;
     enum status status = columns_read(db, &columns, diag);
 
-    for (enum table_id id = 0; status == STATUS_OK && id < TABLE_COUNT; id++)
-        if (columns_wanted(id) == NULL &&
-            columns_has(&columns, names->table[id], NULL))
+    for (enum table_id id = TABLE_FIRST_RETIRED;
+         status == STATUS_OK && id < TABLE_COUNT; id++)
+        if (columns_has(&columns, names->table[id], NULL))
             status = drop(db, names->table[id], NULL, left, diag);
     for (size_t i = 0; status == STATUS_OK && RETIRED_COLUMNS[i].column != NULL;
          i++) {

@@ -76,32 +76,67 @@ static const struct buffer *query_of(const struct preview *p, struct text word)
     return NULL;
 }
 
-/* The statements name a table after FROM or JOIN, and an alias after AS. */
+/* Returns the name or number at *at, or else one character, and advances. */
+static struct text take_token(const char **at)
+{
+    struct text token = {*at, 0};
+
+    while (isalnum((unsigned char)token.data[token.len]) ||
+           token.data[token.len] == '_')
+        token.len++;
+    token.len += token.len == 0 && **at != '\0';
+    *at += token.len;
+    return token;
+}
+
+static struct text take_word(const char **at)
+{
+    *at += strspn(*at, " \n");
+    return take_token(at);
+}
+
+static bool is(struct text token, const char *keyword)
+{
+    return text_equal(token, text_of(keyword));
+}
+
+/* Reads what follows a table: its alias, which is in lower case unlike a
+ * keyword, and an index hint, which a subquery cannot have. */
+static struct text take_alias(const char **at, struct text table)
+{
+    const char *next = *at;
+    struct text alias = take_word(&next);
+
+    if (is(alias, "AS"))
+        alias = take_word(&next);
+    if (alias.len > 0 && islower((unsigned char)alias.data[0]))
+        *at = next;
+    else
+        alias = table;
+    next = *at;
+    if (is(take_word(&next), "FORCE"))
+        *at = strchr(next, ')') + 1;
+    return alias;
+}
+
+/* A statement of the catalog ends with a NUL. */
 static void rewrite(void *arg, struct text sql, struct buffer *out)
 {
-    const char *at = sql.data, *end = text_end(sql);
     bool is_table = false;
 
-    while (at < end) {
-        struct text word = {at, 0};
-        const struct buffer *query;
+    for (const char *at = sql.data; *at != '\0';) {
+        const struct text token = take_token(&at);
+        const struct buffer *query = is_table ? query_of(arg, token) : NULL;
 
-        while (at < end && (isalnum((unsigned char)*at) || *at == '_'))
-            at++, word.len++;
-        if (word.len == 0) {
-            is_table &= isspace((unsigned char)*at) != 0;
-            buffer_append_char(out, *at++);
-            continue;
+        if (query != NULL) {
+            buffer_printf(out, "(%s) AS ", query->data);
+            buffer_append_text(out, take_alias(&at, token));
+        } else {
+            buffer_append_text(out, token);
         }
-        query = is_table ? query_of(arg, word) : NULL;
-        if (query != NULL)
-            buffer_printf(out, "(%s)", query->data);
-        if (query == NULL)
-            buffer_append_text(out, word);
-        else if (end - at < 4 || memcmp(at, " AS ", 4) != 0)
-            buffer_printf(out, " AS %.*s", TEXT_ARGS(word));
-        is_table = text_equal(word, TEXT_LITERAL("FROM")) ||
-                   text_equal(word, TEXT_LITERAL("JOIN"));
+        if (!isspace((unsigned char)token.data[0]))
+            is_table = is(token, "FROM") || is(token, "JOIN") ||
+                       is(token, "STRAIGHT_JOIN");
     }
 }
 

@@ -63,8 +63,8 @@ static bool mentions(const struct catalog_step *step, enum table_id id)
 bool migration_step_can_run(struct text sql, const struct names *names,
                             const struct columns *columns)
 {
-    for (enum table_id id = 0; id < TABLE_COUNT; id++)
-        if (columns_wanted(id) == NULL && fill_mentions(sql, id) &&
+    for (enum table_id id = TABLE_FIRST_RETIRED; id < TABLE_COUNT; id++)
+        if (fill_mentions(sql, id) &&
             !columns_has(columns, names->table[id], NULL))
             return false;
     return true;

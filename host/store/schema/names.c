@@ -428,10 +428,7 @@ const char *names_table(const struct names *names, size_t index,
 
     if (index < TABLE_COUNT) {
         *like = (enum table_id)index;
-        return *like > TABLE_TYPED_TYPES &&
-                       catalog_columns(TABLES[index].placeholder) == NULL
-                   ? NULL
-                   : names->table[index];
+        return *like < TABLE_FIRST_RETIRED ? names->table[index] : NULL;
     }
     if (index >= first_saga(names)) {
         *like = TABLE_SAGA_INSTANCES;

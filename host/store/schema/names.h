@@ -77,14 +77,11 @@
     X(INBOX_MARKS, "inbox_marks_table", "MOONTIDE_INBOX_MARKS", "messaging")   \
     X(EVENT_CONTRACTS, "event_contracts_table", "MOONTIDE_EVENT_CONTRACTS",    \
       "messaging")                                                             \
-    X(JOB_DETAILS, "job_details_table", "MOONTIDE_JOB_DETAILS", "messaging")   \
     X(JOB_UNIQUES, "job_uniques_table", "MOONTIDE_JOB_UNIQUES", "messaging")   \
     X(OUTBOX_DELAYS, "outbox_delays_table", "MOONTIDE_OUTBOX_DELAYS",          \
       "outbox")                                                                \
     X(SCHEDULES, "schedules_table", "MOONTIDE_SCHEDULES", "messaging")         \
     X(JOB_REQUESTS, "job_requests_table", "MOONTIDE_JOB_REQUESTS",             \
-      "messaging")                                                             \
-    X(FAILURE_TRACES, "failure_traces_table", "MOONTIDE_FAILURE_TRACES",       \
       "messaging")                                                             \
     X(SOURCES, "sources_table", "MOONTIDE_SOURCES", "messaging")               \
     X(SOURCE_GAPS, "source_gaps_table", "MOONTIDE_SOURCE_GAPS", "messaging")   \
@@ -96,8 +93,6 @@
     X(EVENT_TAGS, "event_tags_table", "MOONTIDE_EVENT_TAGS", "event-store")    \
     X(TAG_RULES, "tag_rules_table", "MOONTIDE_TAG_RULES", "event-store")       \
     X(TAG_HEADS, "tag_heads_table", "MOONTIDE_TAG_HEADS", "event-store")       \
-    X(COMMAND_DIGESTS, "command_digests_table", "MOONTIDE_COMMAND_DIGESTS",    \
-      "saga")                                                                  \
     X(CALL_KEYS, "call_keys_table", "MOONTIDE_CALL_KEYS", "messaging")         \
     X(STATE, "state_table", "MOONTIDE_STATE", "messaging")                     \
     X(CLOSED_STREAMS, "closed_streams_table", "MOONTIDE_CLOSED_STREAMS",       \
@@ -107,10 +102,15 @@
       "event-store")                                                           \
     X(ARCHIVED_EVENTS, "archived_events_table", "MOONTIDE_ARCHIVED_EVENTS",    \
       "event-store")                                                           \
-    X(SAGA_REVISIONS, "saga_revisions_table", "MOONTIDE_SAGA_REVISIONS",       \
-      "saga")                                                                  \
     X(SAGA_ROUNDS, "saga_rounds_table", "MOONTIDE_SAGA_ROUNDS", "saga")        \
-    X(FORMER_NAMES, "former_names_table", "MOONTIDE_FORMER_NAMES", "messaging")
+    X(FORMER_NAMES, "former_names_table", "MOONTIDE_FORMER_NAMES",             \
+      "messaging")                                                             \
+    X(JOB_DETAILS, "job_details_table", "MOONTIDE_JOB_DETAILS", "messaging")   \
+    X(FAILURE_TRACES, "failure_traces_table", "MOONTIDE_FAILURE_TRACES",       \
+      "messaging")                                                             \
+    X(COMMAND_DIGESTS, "command_digests_table", "MOONTIDE_COMMAND_DIGESTS",    \
+      "saga")                                                                  \
+    X(SAGA_REVISIONS, "saga_revisions_table", "MOONTIDE_SAGA_REVISIONS", "saga")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,
@@ -118,6 +118,10 @@ enum table_id {
 #undef TABLE_ENUM
         TABLE_COUNT
 };
+
+/* The rows from here on are retired: only the migration reads them, under the
+ * names that the configuration gives them. */
+#define TABLE_FIRST_RETIRED TABLE_JOB_DETAILS
 
 /* Sets of tables. */
 __extension__ typedef unsigned __int128 table_bits;
@@ -195,7 +199,8 @@ void names_free(struct names *names);
  * to names_tables() - 1, and the first TABLE_COUNT follow enum table_id.
  *
  * names_table returns the name, and in *like the shared table with the same
- * shape. It returns NULL for an aggregate type without its own snapshot table.
+ * shape. It returns NULL for a retired table, and for an aggregate type without
+ * its own snapshot table.
  * names_owner returns the aggregate or saga type, or NULL for a shared table.
  */
 size_t names_tables(const struct names *names);

@@ -18,6 +18,12 @@ scenario.each(function(database)
     return assert(answer.output[1].changes, answer.output[1].error and answer.output[1].error.message), answer.code
   end
 
+  local function lines(list)
+    local texts = {}
+    for i, f in ipairs(list) do texts[i] = ("%s %s %s %s"):format(f.change, f.start, f.reload, f.message) end
+    return table.concat(texts, "\n")
+  end
+
   -- Returns the findings' words, which must be the same before and after the migration.
   local function compare()
     local shape = app.db:shape()
@@ -25,8 +31,14 @@ scenario.each(function(database)
     assert.same(shape, app.db:shape())
     local first = table.remove(before, 1)
     assert.same({ "migration", "allow" }, { first.change, first.start })
+    -- Before 0.3.0, there is no table of contracts to compare with.
+    for i = #before, 1, -1 do
+      if app.version < 3 and before[i].message:upper():find "EVENT_CONTRACTS" then table.remove(before, i) end
+    end
     app:ok("schema", "upgrade")
-    assert.same({ before, code }, { findings() })
+    local after, later_code = findings()
+    assert.equal(lines(after), lines(before))
+    assert.equal(later_code, code)
     local words = {}
     for _, finding in ipairs(before) do words[finding.change .. " " .. tostring(finding.name)] = true end
     return words

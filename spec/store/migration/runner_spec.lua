@@ -1,5 +1,4 @@
 -- The refusals of the migration, its backup and its fence. spec/compat compares the migrated data.
-local dialect = require "spec.support.dialect"
 local lfs = require "lfs"
 local process = require "spec.support.process"
 local restricted = require "spec.support.restricted"
@@ -127,9 +126,8 @@ scenario.each(function(database)
       local shape, jobs = app.db:shape(), app:count "MOONTIDE_JOB_DETAILS"
       assert.matches("before-schema-3", app:ok("schema", "upgrade"), 1, true)
       assert.equal("rw-------", lfs.attributes(path .. ".before-schema-3", "permissions"))
-      local copy = dialect.at("sqlite", app, "sqlite:" .. path .. ".before-schema-3")
-      assert.same(shape, copy:shape())
-      assert.equal(jobs, tonumber(copy:value "SELECT count(*) FROM MOONTIDE_JOB_DETAILS"))
+      assert(os.rename(path .. ".before-schema-3", path))
+      assert.same({ shape, jobs, 2 }, { app.db:shape(), app:count "MOONTIDE_JOB_DETAILS", version() })
     end)
 
     it("changes nothing if the copy cannot be written", function()
