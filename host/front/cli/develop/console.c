@@ -71,7 +71,7 @@ static void push_schema(lua_State *L, const struct settings *settings)
     lua_newtable(L);
     set_boolean(L, "create", settings->schema_create);
     lua_newtable(L);
-    for (size_t i = 0; i < TABLE_COUNT; i++) {
+    for (size_t i = 0; i < TABLE_FIRST_RETIRED; i++) {
         size_t len = strlen(names->fill[i].placeholder) - strlen("_table");
 
         lua_pushlstring(L, names->fill[i].placeholder, len);
