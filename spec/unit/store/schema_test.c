@@ -79,7 +79,7 @@ static void every_table_is_created_with_exactly_the_wanted_columns(void **state)
     size_t wanted;
 
     prepare(f);
-    for (int id = 0; id < TABLE_COUNT; id++) {
+    for (int id = 0; id < TABLE_FIRST_RETIRED; id++) {
         struct db_shape shape;
         bool exists = false;
 
@@ -89,8 +89,8 @@ static void every_table_is_created_with_exactly_the_wanted_columns(void **state)
         assert_true(exists);
         for (size_t i = 0; i < shape.ncolumns; i++)
             if (!is_wanted(id, shape.columns[i].name))
-                fail_msg("%s.%s is not in columns.c", f->names.table[id],
-                         shape.columns[i].name);
+                fail_msg("%s.%s was not read from its script",
+                         f->names.table[id], shape.columns[i].name);
         for (wanted = 0; columns_wanted(id)[wanted] != NULL;)
             wanted++;
         assert_int_equal(shape.ncolumns, wanted);
@@ -475,31 +475,19 @@ static void newer_schema_is_refused_by_everything(void **state)
     buffer_free(&report);
 }
 
-static void older_schema_is_refused_without_creation(void **state)
+static void older_schema_is_left_to_the_migration(void **state)
 {
     struct fixture *f = *state;
 
     prepare(f);
-    run(f, "UPDATE MOONTIDE_SCHEMA SET version = 0");
-    f->options.create = false;
+    run(f, "UPDATE MOONTIDE_SCHEMA SET version = 2");
     assert_int_equal(schema_prepare(f->temp.db, &f->options, &f->diag),
                      STATUS_REFUSED);
+    assert_true(schema_is_older(&f->diag));
     assert_says(&f->diag, "moontide schema upgrade");
     assert_int_equal(schema_verify(f->temp.db, &f->options, &f->diag),
                      STATUS_REFUSED);
     assert_says(&f->diag, "moontide schema upgrade");
-}
-
-static void older_schema_is_upgraded_with_creation(void **state)
-{
-    struct fixture *f = *state;
-
-    prepare(f);
-    run(f, "UPDATE MOONTIDE_SCHEMA SET version = 0");
-    prepare(f);
-    assert_int_equal(number(f, "SELECT version FROM MOONTIDE_SCHEMA WHERE "
-                               "upgraded_at >= installed_at"),
-                     SCHEMA_VERSION);
 }
 
 /* --- upgrade -------------------------------------------------------------- */
@@ -510,11 +498,10 @@ static void upgrade_says_what_it_did(void **state)
     struct buffer report = BUFFER_EMPTY;
 
     prepare(f);
-    run(f, "UPDATE MOONTIDE_SCHEMA SET version = 0; DROP TABLE SAGA_STEPS");
+    run(f, "DROP TABLE SAGA_STEPS");
     f->options.create = false;
     assert_ok(schema_upgrade(f->temp.db, &f->options, &report, &f->diag),
               &f->diag);
-    assert_non_null(strstr(report.data, "to version 1"));
     assert_non_null(strstr(report.data, "created table SAGA_STEPS"));
     assert_null(strstr(report.data, "created table CONSUMERS"));
     assert_null(strstr(report.data, "inserted the rows"));
@@ -718,8 +705,7 @@ int main(void)
         TEST(lost_counter_is_not_seeded_behind_an_own_table),
         TEST(other_partition_count_is_refused_naming_both),
         TEST(newer_schema_is_refused_by_everything),
-        TEST(older_schema_is_refused_without_creation),
-        TEST(older_schema_is_upgraded_with_creation),
+        TEST(older_schema_is_left_to_the_migration),
         TEST(upgrade_says_what_it_did),
         TEST(upgrade_with_nothing_to_do_says_so),
         TEST(verify_refuses_an_empty_database_and_leaves_it_empty),

@@ -1,5 +1,6 @@
 #include "front/cli/dev/dev_database.h"
 
+#include "app/application_steps.h"
 #include "base/path.h"
 #include "sql_statements.h"
 
@@ -214,14 +215,19 @@ enum status dev_database_check_unused(const struct settings *settings,
 {
     struct text own = text_of(instance);
     struct application app;
-    enum status status;
+    struct db *db;
+    enum status status = application_load(settings, 0, TEXT_NONE, &app, diag);
 
-    /* --reset must still work if the tables are missing or damaged. */
-    if (application_open(settings, APPLICATION_READ_ONLY, &app, diag) !=
-        STATUS_OK)
-        return STATUS_OK;
-    status = db_rows_each(app.db, SQL(STATUS_OWNERS), refuse_other, &own, diag);
+    if (status != STATUS_OK)
+        return status;
+    /* The schema may be an earlier release's, whose host must be found too. */
+    status = application_connect(settings, true, &db, diag);
+    if (status == STATUS_OK)
+        status = application_attach_unchecked(&app, db, diag);
+    if (status == STATUS_OK)
+        status = db_rows_each(db, SQL(STATUS_OWNERS), refuse_other, &own, diag);
     application_close(&app);
+    /* --reset must still work if the tables are missing or damaged. */
     return status == STATUS_BUSY ? status : STATUS_OK;
 }
 
