@@ -152,7 +152,7 @@ static void every_table_has_a_script_that_creates_it(void **state)
 
     prepare(f);
     f->options.create = false;
-    for (int id = 0; id < TABLE_COUNT; id++) {
+    for (int id = 0; id < TABLE_FIRST_RETIRED; id++) {
         char script[200];
 
         if (id == TABLE_CONSUMERS) /* the others reference it */
@@ -185,7 +185,7 @@ static void prefix_and_own_tables_are_created(void **state)
                      0);
     assert_int_equal(number(f, "SELECT count(snapshot_version) FROM SNAPS"), 0);
     assert_int_equal(number(f, "SELECT count(global_position) FROM LOANS"), 0);
-    assert_int_equal(table_count(f), TABLE_COUNT + 3);
+    assert_int_equal(table_count(f), TABLE_FIRST_RETIRED + 3);
     assert_int_equal(number(f, "SELECT count(*) FROM sqlite_master WHERE name "
                                "= 'idx_LOANS_partition'"),
                      1);
@@ -632,7 +632,7 @@ static void raw_print_keeps_every_placeholder(void **state)
 
     assert_ok(schema_print(db_dialect(f->temp.db), NULL, &out, &f->diag),
               &f->diag);
-    for (int id = 0; id < TABLE_COUNT; id++) {
+    for (int id = 0; id < TABLE_FIRST_RETIRED; id++) {
         char part[100];
 
         snprintf(part, sizeof(part), "EXISTS ${%s} (", names_placeholder(id));
