@@ -1,4 +1,6 @@
 -- The conversions of jobs, job requests, inbox letters and publishers, for rows that the dumps lack.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
 local scenario = require "spec.compat.scenario"
 
 local LEASE = "crash: the worker stopped responding during this attempt, and its lease expired"
@@ -139,5 +141,41 @@ scenario.each(function(database)
         end
       end)
     end
+  end)
+end)
+
+-- These databases have no dumps, so the spec turns a new schema into an old one.
+dialect.jdbc(function(database)
+  it("migrates the details of a job, and requests whose time has no zone", function()
+    local app = application.new { database = database }
+    finally(function() app:close() end)
+    app:ok("schema", "upgrade")
+    local function request(n)
+      return ("INSERT INTO MOONTIDE_JOB_REQUESTS (id, event_type, payload) VALUES ('%s', 'T', '{}')"):format(id(n))
+    end
+    for _, sql in ipairs {
+      "UPDATE MOONTIDE_SCHEMA SET version = 2",
+      "ALTER TABLE CONSUMERS ADD COLUMN declaration_fingerprint VARCHAR(255)",
+      "ALTER TABLE MOONTIDE_JOB_REQUESTS DROP COLUMN requested_at",
+      "ALTER TABLE MOONTIDE_JOB_REQUESTS DROP COLUMN retried",
+      "ALTER TABLE MOONTIDE_JOB_REQUESTS ADD COLUMN requested_at TIMESTAMP(6) DEFAULT LOCALTIMESTAMP(6) NOT NULL",
+      request(1),
+      "UPDATE MOONTIDE_JOB_REQUESTS SET requested_at = '2001-01-01 00:00:00'",
+      [[CREATE TABLE MOONTIDE_JOB_DETAILS (job_id VARCHAR(36) NOT NULL PRIMARY KEY, priority INTEGER,
+        unique_text VARCHAR(255), gave_up VARCHAR(1000), hook_tries INTEGER, errors VARCHAR(100000))]],
+      ("INSERT INTO MOONTIDE_JOB_DETAILS (job_id, priority, unique_text) VALUES ('%s', 5, 'u')"):format(id(1)),
+      ([[INSERT INTO MOONTIDE_JOBS (id, listener, event_type, event_id, event_size, created_at, status, due_at,
+        last_error) VALUES ('%s', 'a', 'T', '%s', 1, LOCALTIMESTAMP, 'delayed', LOCALTIMESTAMP, '%s')]])
+        :format(id(1), id(1), LEASE),
+    } do
+      app.db:execute(sql)
+    end
+    app:ok("schema", "upgrade")
+    app.db:execute(request(2))
+    assert.equal(1, app:count "MOONTIDE_JOBS WHERE priority = 5 AND unique_text = 'u' AND lease_expired")
+    assert.equal(2, app:count "MOONTIDE_JOB_REQUESTS WHERE requested_at \z
+      BETWEEN CURRENT_TIMESTAMP - INTERVAL '10' MINUTE AND CURRENT_TIMESTAMP")
+    local time = app.db:value "SELECT CAST(max(requested_at) AS VARCHAR(40)) FROM MOONTIDE_JOB_REQUESTS"
+    assert.matches(":[%d.]+[+-]%d", time)
   end)
 end)
