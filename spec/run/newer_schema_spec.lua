@@ -29,7 +29,7 @@ dialect.each(function(database)
     -- Waits until the supervisor is connected, and has taken over the worker's heartbeats.
     local function start(...)
       local host = await.running(app, ...)
-      await.value(host, app.db, "SELECT count(*) FROM SCRIPT_VERSIONS", "1")
+      await.reloads(host, app.db, 0)
       for _ = 1, 3 do
         local last = app.db:value "SELECT last_heartbeat FROM PARTITION_INSTANCES"
         await.state(host, "a heartbeat", function()
