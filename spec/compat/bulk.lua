@@ -49,6 +49,7 @@ function bulk.events(app, count)
   insert(app.db, count, [[INSERT INTO EVENT_CAPTURE_RECORDS
     (id, global_position, partition_key, event_type, payload, occurred_at)
     SELECT @id, 1000 + seq, 0, 'bulk.Added', '{}', @time]])
+  app:ok("schema", "repair-counters")
 end
 
 return bulk
