@@ -24,11 +24,18 @@ scenario.each(function(database)
 
   if database.name == "sqlite" then return end -- it counts no rows, and its backup reads them all
 
-  it("the migration reads and rewrites no table of events", function()
+  it("the migration scans no table of events", function()
     bulk.events(app, 20000)
     rows_read.analyze(app)
     local read = rows_read.during(app, function() app:ok("schema", "upgrade") end)
     assert.is_true(read.moontide_jobs > 0)
     for name, rows in pairs(read) do assert.is_true(rows < 10000, ("%d rows of %s"):format(rows, name)) end
+  end)
+
+  it("the migration reads each job a few times, and not once for each page", function()
+    bulk.jobs(app, 40000)
+    rows_read.analyze(app)
+    local read = rows_read.during(app, function() app:ok("schema", "upgrade") end)
+    for name, rows in pairs(read) do assert.is_true(rows < 15 * 40000, ("%d rows of %s"):format(rows, name)) end
   end)
 end)

@@ -158,7 +158,9 @@ local function write_jobs(app, database)
   for n in ("plain fail refuse mimic token snooze"):gmatch "%S+" do emit(app, "task.Due", n) end
   for _, n in ipairs { "fail", "refuse" } do emit(app, "task.Watched", n) end
   for _, n in ipairs { "fail", "plain" } do emit(app, "task.Ordered", n, { key = "O-1" }) end
-  for _, unique in ipairs { "kept", "withdrawn" } do emit(app, "task.Due", unique, { after = "2h", unique = unique }) end
+  for _, unique in ipairs { "kept", "withdrawn" } do
+    emit(app, "task.Due", unique, { after = "2h", unique = unique })
+  end
   emit(app, "task.Due", "urgent", { after = "2h", priority = -5 })
   emit(app, "task.Paused", "plain")
   emit(app, "task.Paused", "first", { priority = -1, unique = "first" })
