@@ -26,7 +26,7 @@ scenario.each(function(database)
   local function manifest()
     local entries = {}
     for _, row in ipairs(app.db:query "SELECT name, state_key, value FROM MOONTIDE_STATE WHERE kind = 'manifest'") do
-      entries[row.name .. "." .. row.state_key] = row.value:gsub("%+$", "") -- a mark for 0.5.0
+      entries[row.name .. "." .. row.state_key] = tostring(row.value):gsub("%+$", "") -- a mark for 0.5.0
     end
     return entries
   end
