@@ -17,7 +17,7 @@
 
 #define EVENT_TAGS_MAX 64 /* own tags of a type; see declare_tags.lua */
 
-/** What a rule adds to the index. Programs of 0.3.0 know only TAG_TEXT. */
+/** What a rule adds to the index. */
 enum tag_form {
     TAG_TEXT,   /* "email": the text of top-level members */
     TAG_NESTED, /* "email:nested": the text of nested members */

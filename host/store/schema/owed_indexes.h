@@ -3,8 +3,7 @@
  * their creation. app/rebuild/owed_tables.h decides which tables owe any.
  *
  * The record of an owed index is a statistics object on its column. It commits
- * with the table, and follows it through renames and dumps. Version 0.6.0 does
- * not switch a table that has such an object, and so cannot roll back to it.
+ * with the table, and follows it through renames and dumps.
  */
 #ifndef HOST_STORE_SCHEMA_OWED_INDEXES_H
 #define HOST_STORE_SCHEMA_OWED_INDEXES_H

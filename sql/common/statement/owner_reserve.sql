@@ -1,5 +1,5 @@
 -- Marks whether a consumer may have reservations. An owner has no other use for
--- this column, and programs before 0.6.0 ignore it.
+-- this column.
 -- ?1 consumer id  ?2 the mark, or ''
 UPDATE ${script_versions_table}
    SET host_name = ?2::text
