@@ -127,9 +127,6 @@ static enum status drop(struct db *db, const char *table, const char *column,
     bool there = false;
     enum status status;
 
-    /* SQLite would journal the pages of a dropped table in memory. */
-    if (column == NULL && strcmp(db_dialect(db), "sqlite") == 0)
-        buffer_printf(&sql, "DELETE FROM %s; ", table);
     if (column != NULL)
         buffer_printf(&sql, "ALTER TABLE %s DROP COLUMN %s", table, column);
     else
