@@ -1,4 +1,5 @@
 -- A running host after a later release has migrated its database. Changes to MOONTIDE_SCHEMA stand in for that release.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

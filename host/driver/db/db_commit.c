@@ -15,6 +15,9 @@ enum status db_commit(struct db *db, int64_t *failed_tag, struct diag *diag)
         status = db_guard_settle(db, diag);
     if (status == STATUS_OK)
         status = db_core_send(db, DB_END_COMMIT, diag);
+    /* The server reports only a wrong count of rows. */
+    if (status == STATUS_CONFLICT && db->guard.failed)
+        status = db_core_ready(db, diag);
     if (failed_tag != NULL)
         *failed_tag = db->failed_tag;
     if (status == STATUS_OK) {
@@ -62,7 +65,7 @@ static bool may_leave(const struct db *db)
     for (size_t i = 0; i < db->queue.count; i++)
         if (db->queue.items[i].reader.fn != NULL)
             return false;
-    return db->guard.judge == NULL && db->driver->leaves != NULL &&
+    return db->guard.open.judge == NULL && db->driver->leaves != NULL &&
            db->driver->leaves(db->session);
 }
 

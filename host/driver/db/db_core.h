@@ -74,8 +74,7 @@ struct db {
     enum meter_item before_reading;
 
     struct {
-        const struct db_sql *query;
-        db_guard_fn judge; /* NULL unless an answer is missing */
+        struct db_guard open; /* its judge is NULL once it has its answer */
         bool failed;
         struct diag failure;
     } guard; /* driver/db/db_guard.c */

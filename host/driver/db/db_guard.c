@@ -9,23 +9,22 @@ static enum status take_answer(void *arg, struct db_rows *row,
     struct db *db = arg;
 
     (void)diag;
-    if (db->guard.judge != NULL)
-        db->guard.failed = db->guard.judge(row, &db->guard.failure) !=
+    if (db->guard.open.judge != NULL)
+        db->guard.failed = db->guard.open.judge(row, &db->guard.failure) !=
                            STATUS_OK;
-    db->guard.judge = NULL;
+    db->guard.open.judge = NULL;
     return STATUS_OK;
 }
 
 static enum status ask(struct db *db, struct diag *diag)
 {
-    return db_queue_query(db, DB_BIND(db->guard.query), take_answer, db, -1,
-                          diag);
+    return db_queue_query(db, DB_BIND(db->guard.open.query), take_answer, db,
+                          -1, diag);
 }
 
-void db_guard(struct db *db, const struct db_sql *query, db_guard_fn judge)
+void db_guard(struct db *db, const struct db_guard *guard)
 {
-    db->guard.query = query;
-    db->guard.judge = judge;
+    db->guard.open = *guard;
     (void)!ask(db, NULL);
 }
 
@@ -38,10 +37,15 @@ enum status db_guard_settle(struct db *db, struct diag *diag)
 {
     enum status status;
 
-    if (db->guard.judge == NULL)
+    if (db->guard.open.judge == NULL)
         return STATUS_OK;
     /* A rollback may have dropped the queued query. */
     status = ask(db, diag);
+    if (status == STATUS_OK && db->guard.open.assertion != NULL)
+        return db_queue(
+            db,
+            DB_BIND(db->guard.open.assertion, db_integer(db->guard.open.limit)),
+            1, -1, diag);
     if (status == STATUS_OK)
         status = db_flush(db, NULL, diag);
     return status == STATUS_OK ? db_core_ready(db, diag) : status;

@@ -28,7 +28,15 @@ static enum status judge(struct db_rows *row, struct diag *diag)
 
 void schema_guard(struct db *db)
 {
-    db_guard(db, db_sql_of(db, SQL_SCHEMA_OLDEST_PROGRAM), judge);
+    const bool counts = (db_abilities(db) & DB_SEES_EARLIER) != 0;
+    const struct db_guard guard = {
+        .query = db_sql_of(db, SQL_SCHEMA_OLDEST_PROGRAM),
+        .judge = judge,
+        .assertion = counts ? db_sql_of(db, SQL_SCHEMA_ADMITS) : NULL,
+        .limit = SCHEMA_VERSION,
+    };
+
+    db_guard(db, &guard);
 }
 
 bool schema_guard_refused(const struct diag *diag)

@@ -63,7 +63,7 @@ scenario.each(function(database)
       assert.equal(before - 3, app:count "MOONTIDE_SAGA_ROUNDS")
     end)
 
-    it("retries only the requests that an old host did not know", function()
+    it("retries only the requests that an old host did not know #wide", function()
       local fail = [[UPDATE SAGA_DEADLINES SET status = 'DEAD_LETTER', attempts = 3, next_retry_at = NULL,
         failure_reason = '%s' WHERE name = '%s']]
       app.db:execute(fail:format(UNKNOWN, "moontide:cancel"))

@@ -201,19 +201,32 @@ static enum status at_most_three(struct db_rows *row, struct diag *diag)
                                      : diag_set(diag, STATUS_REFUSED, "full");
 }
 
-static void a_guard_needs_no_round_trip_of_its_own(void **state)
+static void guard(struct fixture *f, const struct db_sql *count,
+                  const struct db_sql *fits)
 {
-    struct fixture *f = *state;
-    const struct db_sql count = sql_of("SELECT count(*) FROM t");
+    const bool counts = (db_abilities(f->db) & DB_SEES_EARLIER) != 0;
+
+    db_guard(f->db,
+             &(struct db_guard){count, at_most_three, counts ? fits : NULL, 3});
+}
+
+static void check_guard_is_free(struct fixture *f, bool reads)
+{
+    const struct db_sql count = sql_of("SELECT count(*) FROM t WHERE a < 10");
+    const struct db_sql fits = sql_of(
+        "SELECT 1 FROM t WHERE a < 10 HAVING count(*) <= ?1::bigint");
     int64_t trips[4];
 
     fill(f);
     for (int i = 0; i < 4; i++) { /* the first two prepare the statements */
         trips[i] = db_round_trips(f->db);
         if (i % 2 == 1)
-            db_guard(f->db, &count, at_most_three);
+            guard(f, &count, &fits);
         begin(f);
-        assert_int_equal(number(f, "SELECT max(a) FROM t"), 3);
+        if (reads)
+            assert_int_equal(number(f, "SELECT max(a) FROM t"), 3);
+        else
+            insert_later(f, 10 + i, 0);
         commit(f);
         trips[i] = db_round_trips(f->db) - trips[i];
     }
@@ -221,14 +234,26 @@ static void a_guard_needs_no_round_trip_of_its_own(void **state)
         assert_int_equal(trips[3], trips[2]);
 }
 
+static void a_guard_needs_no_round_trip_of_its_own(void **state)
+{
+    check_guard_is_free(*state, true);
+}
+
+static void a_guard_travels_with_a_commit(void **state)
+{
+    check_guard_is_free(*state, false);
+}
+
 static void a_guard_prevents_a_commit_even_if_it_was_dropped(void **state)
 {
     struct fixture *f = *state;
     const struct db_sql count = sql_of("SELECT count(*) + 1 FROM t");
+    const struct db_sql fits = sql_of(
+        "SELECT 1 FROM t WHERE a < 10 HAVING count(*) + 1 <= ?1::bigint");
     enum status status;
 
     fill(f);
-    db_guard(f->db, &count, at_most_three);
+    guard(f, &count, &fits);
     db_rollback(f->db);
     status = db_begin(f->db, &f->diag);
     if (status == STATUS_OK) {
@@ -251,6 +276,7 @@ int main(void)
         on_every_driver(large_parameters_can_follow_a_large_result),
         on_every_driver(the_end_of_a_read_is_not_awaited),
         on_every_driver(a_guard_needs_no_round_trip_of_its_own),
+        on_postgres(a_guard_travels_with_a_commit),
         on_every_driver(a_guard_prevents_a_commit_even_if_it_was_dropped),
         on_postgres(a_borrowers_lock_wait_survives_a_rollback),
     };

@@ -112,19 +112,22 @@ static bool takes_association(const struct table *t, const struct db_value *row)
     return true;
 }
 
-/* Digests have no aggregate id, which keeps out those of other senders'
- * commands. A reader of the spec could test guesses of their secrets. */
-static bool takes_command(const struct table *t, const struct db_value *row)
+static bool names_command(const struct table *t, const struct db_value *row)
 {
-    const struct dead_letter_rows *s = t->of;
-    const char *reason = s->letter->reason;
+    const char *reason = t->of->letter->reason;
     struct text id = cell_named(t, row, "id");
-    struct text stream = cell_named(t, row, "aggregate_id");
 
-    return map_get(&s->known, id) == 0 ||
-           (stream.len > 0 && map_get(&s->known, stream) == 0) ||
+    return map_get(&t->of->known, id) == 0 ||
            (id.len > 0 &&
             memmem(reason, strlen(reason), id.data, id.len) != NULL);
+}
+
+static bool takes_command(const struct table *t, const struct db_value *row)
+{
+    struct text stream = cell_named(t, row, "aggregate_id");
+
+    return names_command(t, row) ||
+           (stream.len > 0 && map_get(&t->of->known, stream) == 0);
 }
 
 /*
@@ -199,6 +202,11 @@ static enum status take_row(void *arg, const struct db_value *row,
          * message, unless the message starts it again. */
         if (t->choice == ROWS_OF_SAGA && t->of->declaration->nsteps == 0 &&
             !starts_again(t->of) && strcmp(name, "completed_at") == 0)
+            continue;
+        /* With the digest of another sender's command, a reader of the spec
+         * could test guesses of its secrets. */
+        if (t->choice == ROWS_RESULTS && strcmp(name, "digest") == 0 &&
+            !names_command(t, row))
             continue;
         spec_text_member(t->of->spec, &t->out, " ", name, row[i], "");
         if (t->choice >= ROWS_OWN ||
