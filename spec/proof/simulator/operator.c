@@ -165,8 +165,16 @@ static void deploy(struct node *node, int release)
     node->release = release;
     if ((node->plan->parts & PLAN_CHANGES) != 0)
         observer_record("INSERT INTO upgrades DEFAULT VALUES");
-    if (node->nworkers == 0 || chance_one_in(3))
+    if (node->nworkers == 0 || node->plan->restarts_uneven || chance_one_in(3))
         node_restart(node);
+}
+
+static bool is_uneven(void)
+{
+    return observer_finds(
+        "SELECT 1 FROM consumer_checkpoints JOIN consumers ON id = consumer_id "
+        "WHERE consumer_name = 'rekeyed' GROUP BY id HAVING max(position) - "
+        "min(position) > 3");
 }
 
 static void await_hosts(const struct operator_state *state)
@@ -246,6 +254,8 @@ static void run(void *arg)
             node_restart(&state->nodes[state->nodes[1].release <
                                        state->nodes[0].release]);
         } else if (chance_below(steps) >= plan->actions) {
+            while (plan->restarts_uneven && !state->calm && !is_uneven())
+                task_sleep(MILLISECOND);
             deploy(node, node->release + (node->release < PLAN_RELEASES));
         } else if (chance_one_in(10)) {
             node_restart(node);

@@ -107,6 +107,14 @@ static void change_keys(struct plan *plan)
     plan->parts = PLAN_KEYS;
 }
 
+/* No other host can bring the partitions to one position before the start. */
+static void plan_refused_start(struct plan *plan)
+{
+    change_keys(plan);
+    plan->nodes = plan->batch = 1;
+    plan->restarts_uneven = true;
+}
+
 /* Two hosts run different releases, and restart at any time. */
 static void plan_changes(struct plan *plan)
 {
@@ -260,6 +268,8 @@ void plan_draw(struct plan *plan, uint64_t seed)
     else if (seed >= CHANGE_SEEDS_FIRST &&
              (seed <= CHANGE_SEEDS_LAST || seed % 10 == 3))
         plan_changes(plan);
+    else if (seed == AIMED_SEEDS + 2 || seed == AIMED_SEEDS + 3)
+        plan_refused_start(plan);
     else if (seed > AIMED_SEEDS && (seed <= AIMED_SEEDS + 5 || seed % 20 == 0))
         change_keys(plan);
     else if (seed >= ARCHIVE_SEEDS_FIRST &&

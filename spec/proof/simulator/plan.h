@@ -53,9 +53,10 @@ struct plan {
     bool pooled; /* a failover leaves idle connections open */
     bool late;   /* every host reconnects late after a failover */
     bool deploys;
-    bool groups;        /* the client also sends several commands at once */
-    bool only_rebuilds; /* the operator has no other actions */
-    unsigned parts;     /* enum plan_part */
+    bool restarts_uneven; /* deploys by a restart, while a partition lags */
+    bool groups;          /* the client also sends several commands at once */
+    bool only_rebuilds;   /* the operator has no other actions */
+    unsigned parts;       /* enum plan_part */
     enum plan_absence absence;
     struct fault_plan faults;
 };
