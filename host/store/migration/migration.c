@@ -368,9 +368,9 @@ static enum status run_steps(struct migration *m, struct diag *diag)
     return status;
 }
 
-enum status migration_run(struct db *db,
-                          const struct migration_options *options,
-                          struct diag *diag)
+static enum status run_once(struct db *db,
+                            const struct migration_options *options,
+                            struct diag *diag)
 {
     struct migration m = {
         .db = db, .options = options, .logged_at = clock_monotonic()};
@@ -386,4 +386,30 @@ enum status migration_run(struct db *db,
     buffer_free(&m.key);
     columns_free(&m.found.columns);
     return status;
+}
+
+bool migration_has_begun(struct db *db, const struct schema_options *options)
+{
+    struct inspection found;
+    struct diag ignored;
+    const bool begun = inspection_read(db, options, &found, &ignored) ==
+                           STATUS_OK &&
+                       found.version == SCHEMA_VERSION;
+
+    columns_free(&found.columns);
+    return begun;
+}
+
+enum status migration_run(struct db *db,
+                          const struct migration_options *options,
+                          struct diag *diag)
+{
+    const enum status status = run_once(db, options, diag);
+
+    /* Another program may have overtaken this one. Its hosts then look like old
+     * ones, and the old columns are gone. */
+    return (status == STATUS_REFUSED || status == STATUS_PERMANENT) &&
+                   migration_has_begun(db, &options->schema)
+               ? run_once(db, options, diag)
+               : status;
 }

@@ -38,6 +38,9 @@ enum status migration_run(struct db *db,
                           const struct migration_options *options,
                           struct diag *diag) MUST_CHECK;
 
+/** Whether the earlier release is locked out. False if that cannot be read. */
+bool migration_has_begun(struct db *db, const struct schema_options *options);
+
 /** If schema_is_older, appends the DDL that the migration would apply, in the
  * format of schema_print. The conversions are left to migration_run. */
 enum status migration_print(struct db *db, const struct schema_options *options,

@@ -50,6 +50,22 @@ scenario.each(function(database)
     assert.equal(3, version())
   end)
 
+  -- On MariaDB, a frozen reader could hold a lock that the other program's DDL needs.
+  if database.name ~= "mysql" then
+    it("does not mistake the hosts of a program that has overtaken it for old ones #wide", function()
+      register("killed", os.time() - 1, os.time() + 3600)
+      local upgrade = awaiting_hosts()
+      upgrade:signal "STOP"
+      app.db:execute "DELETE FROM PARTITION_INSTANCES"
+      app:ok("schema", "upgrade")
+      app.db:execute(("INSERT INTO PARTITION_INSTANCES VALUES ('new', 'new-machine', '%s', '%s', '%s', 3)")
+        :format(moment(os.time()), moment(os.time() + 1), moment(os.time() + 3600)))
+      upgrade:signal "CONT"
+      local result = upgrade:wait()
+      assert.equal(0, result.code, result.err)
+    end)
+  end
+
   it("takes the leases of a worker that it has missed, and keeps it from registering again", function()
     register("frozen", 1, 2)
     app.db:execute [[INSERT INTO PARTITION_OWNERSHIP VALUES ('listener', 'held', 0, 'frozen', 7)]]

@@ -34,6 +34,19 @@ bool upgrade_is_due(const struct application *app, const struct diag *diag)
     return schema_is_older(diag) && app->settings->schema_create;
 }
 
+static bool has_begun(const struct application *app)
+{
+    const struct schema_options schema = application_schema(app->settings);
+    struct diag ignored;
+    struct db *db = NULL;
+    const bool begun = application_connect(app->settings, true, &db,
+                                           &ignored) == STATUS_OK &&
+                       migration_has_begun(db, &schema);
+
+    db_close(db);
+    return begun;
+}
+
 enum status upgrade_check(struct application *app, struct diag *diag)
 {
     struct plan plan = {.app = app,
@@ -45,11 +58,10 @@ enum status upgrade_check(struct application *app, struct diag *diag)
 
     if (status == STATUS_OK)
         status = plan_refusal(&plan, diag);
-    else if (schema_is_older(
-                 diag)) /* the migration has begun, and must finish */
-        status = STATUS_OK;
     plan_free(&plan);
-    return status;
+    /* A migration that has begun must finish, and outdates what the plan read.
+     */
+    return status != STATUS_OK && has_begun(app) ? STATUS_OK : status;
 }
 
 enum status upgrade_reach(struct application *app, unsigned needs,
