@@ -2,25 +2,26 @@
 -- This is no step. Each query is named after the table that it replaces.
 
 -- statement: consumers_table
--- Each separator becomes 256 spaces, so each part has a fixed range.
+-- Each separator becomes 256 fillers, so each part has a fixed range.
 SELECT id, consumer_type, consumer_name, state, halt_reason, epoch, state_since,
-       trim(substr(parts, 1, 256)) AS sources_digest,
-       trim(substr(parts, 257, 256)) AS key_digest,
-       trim(substr(parts, 513, 256)) AS shape_digest,
-       trim(substr(parts, 769, 256)) AS code_digest,
+       replace(substr(parts, 1, 256), '#', '') AS sources_digest,
+       replace(substr(parts, 257, 256), '#', '') AS key_digest,
+       replace(substr(parts, 513, 256), '#', '') AS shape_digest,
+       replace(substr(parts, 769, 256), '#', '') AS code_digest,
        (parts IS NOT NULL) AS old_digests,
-       nullif(nullif(trim(substr(parts, 1025, 256)), ''), '-') AS former_sources_digest,
-       nullif(nullif(trim(substr(parts, 1281, 256)), ''), '-') AS former_key_digest,
-       nullif(nullif(trim(substr(parts, 1537, 256)), ''), '-') AS former_shape_digest,
-       CASE WHEN parts NOT LIKE '%+%' THEN nullif(nullif(trim(substr(parts, 1793, 256)), ''), '-') END
+       nullif(nullif(replace(substr(parts, 1025, 256), '#', ''), ''), '-') AS former_sources_digest,
+       nullif(nullif(replace(substr(parts, 1281, 256), '#', ''), ''), '-') AS former_key_digest,
+       nullif(nullif(replace(substr(parts, 1537, 256), '#', ''), ''), '-') AS former_shape_digest,
+       CASE WHEN parts NOT LIKE '%+%' THEN nullif(nullif(replace(substr(parts, 1793, 256), '#', ''), ''), '-') END
            AS former_code_digest,
-       CASE WHEN parts LIKE '%+%' THEN CAST(trim(substr(parts, 1793, 256)) AS @int64_type) END AS other_code_at,
-       trim(substr(saga, 1, 256)) AS saga_table
+       CASE WHEN parts LIKE '%+%' THEN CAST(replace(substr(parts, 1793, 256), '#', '') AS @int64_type) END
+           AS other_code_at,
+       replace(substr(saga, 1, 256), '#', '') AS saga_table
   FROM (SELECT id, consumer_type, consumer_name, state, halt_reason, epoch, state_since,
-               CASE WHEN consumer_type <> 'saga' THEN spaced END AS parts,
-               CASE WHEN consumer_type = 'saga' THEN spaced END AS saga
+               CASE WHEN consumer_type <> 'saga' THEN filled END AS parts,
+               CASE WHEN consumer_type = 'saga' THEN filled END AS saga
           FROM (SELECT c.*, replace(replace(replace(replace(declaration_fingerprint, ' ', ','), ';', ','),
-                                            ',', '################'), '#', '                ') AS spaced
+                                            ',', '################'), '#', '################') AS filled
                   FROM ${consumers_table} AS c) AS widened) AS sorted
 
 -- statement: former_names_table
