@@ -32,10 +32,11 @@ static enum status print_missing(struct db *db, const struct names *names,
                                              diag);
 
     buffer_printf(out,
-                  SCHEMA_CHANGELOG
-                  "-- Extends this database for schema version %d. Stop all "
-                  "hosts, apply this\n"
-                  "-- once, and then run `moontide schema upgrade`.\n",
+                  SCHEMA_CHANGELOG "-- Extends this database for schema "
+                                   "version %d, and locks out the workers of\n"
+                                   "-- earlier releases. Stop all hosts, back "
+                                   "up the database, apply this once, and\n"
+                                   "-- then run `moontide schema upgrade`.\n",
                   SCHEMA_VERSION);
     if (status == STATUS_OK)
         status = migration_ddl_missing(db, &all, &found->columns, TABLES_ALL,

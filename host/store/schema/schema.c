@@ -51,7 +51,8 @@ static enum status refuse_older(const struct schema_options *options,
                        "the schema of this database has version %" PRId64
                        " and this program needs %d; nothing was changed: stop "
                        "all hosts of the "
-                       "earlier release, %sand run `moontide schema upgrade`",
+                       "earlier release, back up the database, %sand run "
+                       "`moontide schema upgrade`",
                        found->version, SCHEMA_VERSION,
                        options->create
                            ? ""

@@ -61,7 +61,11 @@ enum status upgrade_check(struct application *app, struct diag *diag)
     plan_free(&plan);
     /* A migration that has begun must finish, and outdates what the plan read.
      */
-    return status != STATUS_OK && has_begun(app) ? STATUS_OK : status;
+    if (status == STATUS_OK || has_begun(app))
+        return STATUS_OK;
+    return diag_wrap(diag,
+                     "the database was not migrated; if the remedy needs it, "
+                     "upgrade with unchanged scripts first");
 }
 
 enum status upgrade_reach(struct application *app, unsigned needs,

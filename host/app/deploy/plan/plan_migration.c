@@ -24,17 +24,17 @@ static enum status open_preview(struct plan *plan, struct diag *diag)
 
 static void announce(struct plan *plan)
 {
-    if (plan->app->settings->schema_create)
-        plan_add(plan, CHANGE_MIGRATION, NULL,
-                 "the start migrates the database to schema version %d, which "
-                 "the earlier release cannot open; stop all its hosts first",
-                 SCHEMA_VERSION);
-    else
+    plan_add(
+        plan, CHANGE_MIGRATION, NULL,
+        "the tables' owner must migrate the database to schema version %d, "
+        "which "
+        "the earlier release cannot open; back it up, and stop all hosts first",
+        SCHEMA_VERSION);
+    if (!plan->app->settings->schema_create)
         plan_add(plan, CHANGE_ENVIRONMENT, NULL,
-                 "the database needs schema version %d, and schema.create is "
-                 "off; stop all hosts, apply the output of `moontide schema "
-                 "print`, and run `moontide schema upgrade`",
-                 SCHEMA_VERSION);
+                 "schema.create is off, so a start does not migrate; apply the "
+                 "output of "
+                 "`moontide schema print`, and run `moontide schema upgrade`");
 }
 
 enum status plan_migration_make(struct plan *plan, struct diag *diag)
