@@ -37,8 +37,8 @@ dialect.servers(function(database)
       states.frozen(host, app.db)
       assert.equal("0", app.db:value [[SELECT count(*) FROM CONSUMER_CHECKPOINTS k
         JOIN CONSUMERS c ON c.id = k.consumer_id WHERE c.consumer_name = 'notes' AND k.position > 0]])
-      app.db:execute [[INSERT INTO PARTITION_INSTANCES (instance_id, started_at, last_heartbeat, expires_at)
-        VALUES ('another', '2026-01-01 00:00:00', '2026-01-01 00:00:00', '2999-01-01 00:00:00')]]
+      app.db:execute [[INSERT INTO PARTITION_INSTANCES (instance_id, started_at, last_heartbeat, expires_at,
+        schema_version) VALUES ('another', '2026-01-01 00:00:00', '2026-01-01 00:00:00', '2999-01-01 00:00:00', 3)]]
       app.db:execute [[INSERT INTO PARTITION_MEMBERS (instance_id, consumer_type, consumer_name)
         VALUES ('another', 'projection', 'notes')]]
       -- unsubscribe between the host's lease poll and its save

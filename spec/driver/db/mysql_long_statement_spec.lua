@@ -38,21 +38,25 @@ dialect.only("mysql", function(database)
     return { app = app, proxy = proxy, program = app:start("run", "--until-idle", "--database", url) }
   end
 
-  -- A view stands for an optional table, and makes its first search slow.
+  -- A view stands for one of the tables, and makes its first search slow.
   local function erase()
     local app = open("", 'm.event_type "Joined" { personal = { subject = "id", erase = { name = "" } } }')
     app:append { { type = "Joined", payload = '{"id":"C-1","name":"Ada"}' } }
-    app.db:execute(([[CREATE TABLE searches (interrupted INTEGER);
-      DROP TABLE MOONTIDE_INBOX_LETTERS;
-      CREATE TABLE letters AS SELECT 1 AS id;
+    app.db:execute(([[RENAME TABLE MOONTIDE_INBOX_LETTERS TO letters;
+      INSERT INTO letters (id, arrival, inbox_name, reason, body_size, received_at)
+        VALUES (UUID(), UUID(), 'in', 'refused', 0, NOW());
       DELIMITER //
-      CREATE FUNCTION slowly() RETURNS INTEGER MODIFIES SQL DATA BEGIN
-        IF NOT EXISTS (SELECT 1 FROM searches) THEN INSERT INTO searches VALUES (SLEEP(%d)); END IF;
+      CREATE FUNCTION slowly() RETURNS INTEGER NO SQL BEGIN
+        IF @slept IS NULL THEN SET @slept = SLEEP(%d); END IF;
+        IF @slept <> 0 THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'the search was interrupted'; END IF;
         RETURN 0;
       END //
-      CREATE VIEW MOONTIDE_INBOX_LETTERS AS SELECT id, 'in' AS inbox_name, 'refused' AS reason
-        FROM letters WHERE slowly() = 0 //]]):format(LONG))
-    return { app = app, program = app:start("forget", "C-1", "--json") }
+      CREATE VIEW MOONTIDE_INBOX_LETTERS AS SELECT * FROM letters WHERE slowly() = 0 //]]):format(LONG))
+    local program = app:start("forget", "C-1", "--json")
+    process.wait_until(function()
+      return app:count "information_schema.processlist WHERE db = DATABASE() AND state = 'User sleep'" > 0
+    end, WAIT, "the slow search")
+    return { app = app, program = program }
   end
 
   local function fill()
@@ -111,7 +115,6 @@ dialect.only("mysql", function(database)
 
     it("searches for an erasure in 90 seconds", function()
       succeeds(cases.erasure)
-      assert.equal("0", cases.erasure.app.db:value "SELECT interrupted FROM searches")
       assert.equal("", cases.erasure.app:events()[1].payload.name)
     end)
 
