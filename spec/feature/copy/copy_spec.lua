@@ -408,7 +408,8 @@ dialect.each(function(database)
       start(dialect.sqlite())
       local target = empty(database)
       app.db:execute "CREATE TRIGGER frozen BEFORE INSERT ON MOONTIDE_STATE BEGIN SELECT RAISE(ABORT, 'frozen'); END"
-      assert.matches("cannot write to the source.*frozen", app:moontide("copy", "--to", target.url, "--mark-source").err)
+      assert.matches("cannot write to the source.*frozen",
+        app:moontide("copy", "--to", target.url, "--mark-source").err)
       assert.same({}, target:tables())
       app:ok("copy", "--to", target.url)
     end)

@@ -79,7 +79,8 @@ dialect.each(function(database)
     rig:query [[UPDATE MOONTIDE_JOBS SET unique_text = 'call Ann Lee', gave_up = 'no Ann Lee',
       errors = '{"error":"no Ann Lee"}', stack_trace = 'in function Ann Lee']]
     rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET stack_trace = 'in function Ann Lee'"
-    rig:query [[INSERT INTO MOONTIDE_INBOX_LETTERS (id, arrival, inbox_name, reason, body_size, received_at, stack_trace)
+    rig:query [[INSERT INTO MOONTIDE_INBOX_LETTERS (id, arrival, inbox_name, reason, body_size, received_at,
+      stack_trace)
       SELECT id, id, 'replies', 'refused', 0, created_at, stack_trace FROM MOONTIDE_JOBS]]
     assert.is_false(rig.host:forget("C-1").partial)
     assert.same({}, holders(rig, "Ann"))
