@@ -265,6 +265,7 @@ describe("the manual's page of codes", function()
     covered.repeats = true -- held_return_spec.lua deploys four times
     covered.inputs = true -- inputs_spec.lua changes a setting and another file
     covered["shared-table"] = true -- prefixes_spec.lua has two applications
+    covered.migration = true -- spec/store/migration/plan_spec.lua has the databases of earlier releases
     for _, case in ipairs(CASES) do
       covered[case[1]] = true
       if case.unchecked then covered["not-checked"] = true end
