@@ -171,17 +171,29 @@ static enum status add_differences(struct db *db, const struct names *names,
     return STATUS_REFUSED;
 }
 
-/* A table that lacks most columns is not worth a list of differences. A prefix
- * would abandon the tables of an installation that exists already. */
-static enum status check_owner(const struct names *names,
+static bool needs_value(const struct catalog_part *part, enum table_id like)
+{
+    return part->kind == CATALOG_COLUMN_WITHOUT_DEFAULT &&
+           strcmp(part->table, names_placeholder(like)) == 0;
+}
+
+/* A table that lacks most of the essential columns is not worth a list of
+ * differences. A prefix would abandon the tables of an existing installation.
+ */
+static enum status check_owner(struct db *db, const struct names *names,
                                const struct inspection *found,
                                const char *table, enum table_id like,
                                struct diag *diag)
 {
     size_t lacking = 0, count = 0;
 
-    for (const char *const *c = columns_wanted(like); *c != NULL; c++, count++)
-        lacking += !columns_has(&found->columns, table, *c);
+    for (const struct catalog_part *part = catalog_parts(db_dialect(db));
+         part->table != NULL; part++) {
+        if (!needs_value(part, like))
+            continue;
+        count++;
+        lacking += !columns_has(&found->columns, table, part->name);
+    }
     if (2 * lacking <= count)
         return STATUS_OK;
     return diag_set(
@@ -195,7 +207,7 @@ static enum status check_owner(const struct names *names,
               "tables other names");
 }
 
-static enum status check_owners(const struct names *names,
+static enum status check_owners(struct db *db, const struct names *names,
                                 const struct inspection *found,
                                 struct diag *diag)
 {
@@ -206,7 +218,7 @@ static enum status check_owners(const struct names *names,
         const char *name = names_table(names, i, &like);
 
         if (name != NULL && has_table(found, name))
-            status = check_owner(names, found, name, like, diag);
+            status = check_owner(db, names, found, name, like, diag);
     }
     return status;
 }
@@ -289,8 +301,7 @@ static enum status check_older_columns(struct db *db, const struct names *names,
             continue;
         for (const struct catalog_part *part = catalog_parts(db_dialect(db));
              part->table != NULL; part++)
-            if (part->kind == CATALOG_COLUMN_WITHOUT_DEFAULT &&
-                strcmp(part->table, names_placeholder(like)) == 0 &&
+            if (needs_value(part, like) &&
                 !columns_has(&found->columns, name, part->name))
                 return lacks_column(name, part->name, diag);
     }
@@ -313,7 +324,7 @@ enum status inspection_run(struct db *db, const struct schema_options *options,
         return status;
     find_tables(names, found);
     status = found->older ? check_older_columns(db, names, found, diag)
-                          : check_owners(names, found, diag);
+                          : check_owners(db, names, found, diag);
     if (status == STATUS_OK)
         status = check_columns(db, names, found, diag);
     if (status == STATUS_OK)

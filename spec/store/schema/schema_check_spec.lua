@@ -7,11 +7,6 @@ local HANDLERS = [[
 local moontide = require "moontide"
 return moontide.projection "things" { on = { ["thing.Happened"] = function(s) s.n = (s.n or 0) + 1 end } }]]
 
-local SAGA = [[
-local moontide = require "moontide"
-return moontide.saga "watch" { start = "now", id = function(event) return event.aggregate_id end,
-  starts = { "thing.Happened" }, on = { ["thing.Happened"] = function() end } }]]
-
 local STREAM_KEY = ",%s*CONSTRAINT uq_EVENT_STORE_sequence%s+UNIQUE %b()"
 local ROUTINE = "SELECT moontide_append(NULL::event_store, 't', 'a', 'any', '{e}', ARRAY['1']::json[])"
 local CAPTURED = { stdin = '{"type":"thing.Happened","payload":{}}\n' }
@@ -60,13 +55,12 @@ dialect.each(function(database)
     assert.same({}, app:json("status").problems)
   end)
 
-  it("notes a missing key of a table that the scripts do not use #slow", function()
+  it("reports a missing key of a table that the scripts do not use #slow", function()
     app:ok("run", "--until-idle")
     app.db:execute [[CREATE TABLE marks AS SELECT * FROM MOONTIDE_INBOX_MARKS; DROP TABLE MOONTIDE_INBOX_MARKS;
-      ALTER TABLE marks RENAME TO MOONTIDE_INBOX_MARKS; DROP TABLE MOONTIDE_INBOX_SOURCES]]
-    local report = app:json "status"
-    assert.same({ {}, 1 }, { report.problems, #report.notes })
-    assert.matches("MOONTIDE_INBOX_MARKS has no unique key on (inbox_name, partition_no)", report.notes[1], 1, true)
+      ALTER TABLE marks RENAME TO MOONTIDE_INBOX_MARKS]]
+    assert.matches("MOONTIDE_INBOX_MARKS has no unique key on (inbox_name, partition_no)",
+      app:moontide("status", "--json").out:match '"problems":%b[]', 1, true)
   end)
 
   it("refuses events if their ids are not unique #slow", function()
@@ -89,10 +83,8 @@ dialect.each(function(database)
     assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
   end)
 
-  it("refuses to run only the features whose table lacks its key #slow", function()
+  it("refuses to run if a table lacks its key, even one that the scripts do not use #slow", function()
     create(",%s*CONSTRAINT uq_SAGA_INSTANCES UNIQUE %b()", "")
-    assert.matches("SAGA_INSTANCES has no unique key", app:expect(0, "run", "--until-idle").err)
-    app:write("handlers/watch.lua", SAGA)
     assert.matches("SAGA_INSTANCES has no unique key on (saga_type, saga_id)", app:fails(3, "run", "--until-idle"),
       1, true)
   end)
@@ -176,7 +168,8 @@ dialect.only("postgres", function(database)
     end
     local before = columns()
     local err = app:fails(3, "run", "--until-idle")
-    for _, difference in ipairs { "SAGA_DEADLINES has no column instance_id",
+    for _, difference in ipairs { "CONSUMERS has no column sources_digest",
+      "SAGA_DEADLINES.instance_id is missing",
       "CONSUMERS.id is character(36) instead of UUID",
       "CONSUMER_SKIPPED_MESSAGES.consumer_id is character(36) instead of UUID" } do
       assert.matches(difference, err, 1, true)
