@@ -355,7 +355,9 @@ enum status db_queue_bulk(struct db *db, enum db_bulk what,
 
 enum status db_flush(struct db *db, int64_t *failed_tag, struct diag *diag)
 {
-    enum status status = db_core_prepare(db, db_core_diag(db, diag));
+    enum status status = db_guard_is_alone(db)
+                             ? db_core_clear(db, db_core_diag(db, diag))
+                             : db_core_prepare(db, db_core_diag(db, diag));
 
     if (failed_tag != NULL)
         *failed_tag = db->failed_tag;

@@ -33,6 +33,11 @@ const struct diag *db_guard_failure(const struct db *db)
     return db->guard.failed ? &db->guard.failure : NULL;
 }
 
+bool db_guard_is_alone(const struct db *db)
+{
+    return db->queue.count == 1 && db->queue.items[0].reader.fn == take_answer;
+}
+
 enum status db_guard_settle(struct db *db, struct diag *diag)
 {
     enum status status;
@@ -47,6 +52,6 @@ enum status db_guard_settle(struct db *db, struct diag *diag)
             DB_BIND(db->guard.open.assertion, db_integer(db->guard.open.limit)),
             1, -1, diag);
     if (status == STATUS_OK)
-        status = db_flush(db, NULL, diag);
+        status = db_core_prepare(db, diag);
     return status == STATUS_OK ? db_core_ready(db, diag) : status;
 }

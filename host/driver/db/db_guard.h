@@ -29,6 +29,10 @@ void db_guard(struct db *db, const struct db_guard *guard);
 /** The failure of `judge`, or NULL. */
 const struct diag *db_guard_failure(const struct db *db);
 
+/** For db_flush: whether only the query is queued, which can wait for the next
+ * statement. */
+bool db_guard_is_alone(const struct db *db);
+
 /** For db_commit: makes the commit depend on an answer that is still missing.
  */
 enum status db_guard_settle(struct db *db, struct diag *diag) MUST_CHECK;

@@ -223,6 +223,7 @@ static void check_guard_is_free(struct fixture *f, bool reads)
         if (i % 2 == 1)
             guard(f, &count, &fits);
         begin(f);
+        ok(f, db_flush(f->db, NULL, &f->diag));
         if (reads)
             assert_int_equal(number(f, "SELECT max(a) FROM t"), 3);
         else
