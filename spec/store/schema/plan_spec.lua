@@ -244,7 +244,7 @@ dialect.each(function(database)
         { "job_heads", {}, 50 },
         { "job_take", { "'a'", "'pending'", time(2 * ROWS), "1000" }, 100 },
         { "job_take", { "'a'", "'scheduled'", time(20), "1000" }, 100 },
-        { "job_take", { "'a'", "'scheduled'", time(2 * ROWS), "1000" }, 3000 },
+        { "job_take", { "'a'", "'scheduled'", time(2 * ROWS), "1000" }, 4000 }, -- 22 columns
         { "job_list_scheduled", { "'a'", "'scheduled'", "NULL", "NULL", "NULL", "NULL", "NULL", time(0), uuid(0), "9" },
           100 },
         { "job_count", { "'a'", "'running'" }, 50 },
