@@ -34,7 +34,7 @@ local CASTS = { text = "text", uuid = "text", bigint = "integer", int = "integer
 
 local function types_of(text, typed)
   local types = {}
-  for i = 1, 16 do
+  for i = 1, 24 do
     local cast, list = typed:match("%?" .. i .. "::(%a+)(%[?)")
     local limit = text:find("LIMIT %?" .. i .. "%f[%D]")
     types[i] = CASTS[cast] and CASTS[cast] .. (list == "[" and "s" or "") or limit and "integer" or "null"
