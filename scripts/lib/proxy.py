@@ -13,6 +13,7 @@
                               this: an "ends" of a trace
   --nth N                     the how many-th of them (default: the first)
   --random SEED --every N     cuts at random, after N pieces on average
+  --count CHARACTER           counts only this byte as `received` in the trace
   --stall TEXT                passes an answer up to the first occurrence of
                               this text, then suspends itself (SIGSTOP)
   --version-suffix TEXT       adds this text to the version that the server reports
@@ -317,7 +318,7 @@ class Connection:
 
     def from_server(self, piece):
         self.asking = False
-        self.received += len(piece)
+        self.received += piece.count(self.proxy.counted) if self.proxy.counted else len(piece)
         if isinstance(self.protocol, Mysql):
             self.protocol.learn(piece)
         if self.suffix and (changed := with_suffix(self.proxy.dialect, piece, self.suffix)):
@@ -357,12 +358,13 @@ class Proxy:
     connection_class = Connection
 
     def __init__(self, dialect, server, *, cut=None, delay=0.0, seed=0,
-                 every=0, trace=None, stall=None, version_suffix=None):
+                 every=0, trace=None, stall=None, version_suffix=None, counted=None):
         self.dialect, self.server = dialect, server
         self.cut, self.delay, self.every = cut, delay, every
         self.chance = random.Random(seed)
         self.file = trace
         self.stall, self.version_suffix = stall, version_suffix
+        self.counted = counted
         self.lock = threading.Lock()
         self.connections = set()
         self.count = self.cuts = 0
@@ -451,6 +453,7 @@ def main():
     parser.add_argument("--random", type=int, default=0, metavar="SEED")
     parser.add_argument("--every", type=int, default=0)
     parser.add_argument("--delay", type=float, default=0, metavar="MS")
+    parser.add_argument("--count", type=str.encode, metavar="CHARACTER")
     parser.add_argument("--stall", type=str.encode, metavar="TEXT")
     parser.add_argument("--version-suffix", type=str.encode, metavar="TEXT")
     parser.add_argument("--trace", metavar="FILE")
@@ -460,7 +463,7 @@ def main():
     trace = open(options.trace, "w", encoding="utf-8") if options.trace else None
     proxy = Proxy(options.dialect, (host, int(port)), cut=cut,
                   delay=options.delay / 1000, seed=options.random,
-                  every=options.every, trace=trace, stall=options.stall,
+                  every=options.every, trace=trace, stall=options.stall, counted=options.count,
                   version_suffix=options.version_suffix)
     print(proxy.port, flush=True)
     while True:

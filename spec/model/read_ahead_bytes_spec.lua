@@ -4,6 +4,8 @@ local dialect = require "spec.support.dialect"
 local proxy = require "spec.support.proxy"
 
 local STREAMS, BYTES, EVENTS = 150, 20000, 300
+-- The large rows consist of this byte. The amount of other traffic depends on the machine's load.
+local FILLER = "~"
 
 local SCRIPT = [[local m = require "moontide"
 return { m.aggregate "customer" { apply = { Noted = function() end },
@@ -35,7 +37,7 @@ dialect.servers(function(database)
       local streams, orders = {}, {}
       for i = 1, STREAMS do
         streams[i] = { aggregate_type = "customer", aggregate_id = "c" .. i, type = "Noted",
-          payload = ('{"text":"%s"}'):format(("x"):rep(BYTES)) }
+          payload = ('{"text":"%s"}'):format(FILLER:rep(BYTES)) }
       end
       for n = 1, EVENTS do
         orders[n] = { aggregate_id = "o" .. n, type = "Placed",
@@ -46,7 +48,7 @@ dialect.servers(function(database)
       app:ok("run", "--until-idle")
       app:ok("pause", "notes")
       app:append(orders)
-      local proxied = proxy.start(app, {})
+      local proxied = proxy.start(app, { count = FILLER })
       app:ok("run", "--until-idle", "--database", proxied.url)
       return proxied:received()
     end)
@@ -55,13 +57,9 @@ dialect.servers(function(database)
   end
 
   describe("a listener reads at most five times what it uses if it", function()
-    local without
-
-    lazy_setup(function() without = received "" end)
-
     for name, case in pairs(CASES) do
       it(name .. " #wide", function()
-        local ratio = (received(case[1]) - without) / (case[2] * BYTES)
+        local ratio = received(case[1]) / (case[2] * BYTES)
         assert.is_true(ratio > 0.5 and ratio <= 5, ratio .. " times")
       end)
     end

@@ -14,10 +14,10 @@ local Proxy = {}
 Proxy.__index = Proxy
 
 local PORTS = { postgres = 5432, mysql = 3306 }
-local OPTIONS = { "cut", "at", "like", "nth", "delay", "stall", "version-suffix" }
+local OPTIONS = { "cut", "at", "like", "nth", "delay", "stall", "count", "version-suffix" }
 
 --- start(app, options): in front of the server of the app's database; `cut`,
--- `at`, `like`, `nth`, `delay`, `stall` and `version-suffix` are the options of the program.
+-- `at`, `like`, `nth`, `delay`, `stall`, `count` and `version-suffix` are the options of the program.
 function proxy.start(app, options)
   if app.db.jdbc then app.db.skip "needs a proxy that knows the protocol" end
   local front, host, rest = app.db.url:match "^(%w+://[^/?]-)([^@/?]*)([/?].*)$"
@@ -48,7 +48,7 @@ function Proxy:trace()
   return events
 end
 
---- received(): the bytes that the server has sent, without each connection's last answer.
+--- received(): the bytes that the server has sent (or those of `count`), without each connection's last answer.
 function Proxy:received()
   local bytes = 0
   for _, event in ipairs(self:trace()) do bytes = bytes + (event.received or 0) end
