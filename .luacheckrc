@@ -13,6 +13,7 @@ files["examples/*/handlers"] = {
 }
 files["examples/*/moontide.conf.lua"] = { globals = { "env", "file" } }
 files["spec/compat/*/*/moontide.conf.lua"] = { globals = { "env" } }
+files["scripts/faults.d/*/moontide.conf.lua"] = { globals = { "env" } }
 files["**/spec"] = { std = "+busted" }
 files["**/*_spec.lua"] = { std = "+busted" }
 -- Annotation files for editors declare parameters that no code uses.

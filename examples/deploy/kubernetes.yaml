@@ -9,7 +9,6 @@ data:
   moontide.conf.lua: |
     return {
       admin = { listen = "0.0.0.0:7780", token = env "ADMIN_TOKEN" },
-      deploy = { abandon_after = "5m" }, -- `kubectl rollout undo` may restart no old pod
       log = { format = "json" },
     }
   totals.lua: |

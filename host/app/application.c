@@ -17,6 +17,7 @@
 #include "app/table_sources.h"
 #include "base/backoff.h"
 #include "base/log_limit.h"
+#include "base/path.h"
 #include "base/telemetry/notes.h"
 #include "store/schema/installation.h"
 
@@ -52,8 +53,8 @@ enum status application_clock(struct application *app, int64_t *now_us,
     return deadline_clock(app->db, &app->clock, now_us, diag);
 }
 
-enum status application_script(struct application *app, struct text bundle,
-                               struct script **script, struct diag *diag)
+struct script_options application_script_options(const struct application *app,
+                                                 struct text bundle)
 {
     const struct settings *settings = app->settings;
     struct script_options options = {
@@ -75,11 +76,18 @@ enum status application_script(struct application *app, struct text bundle,
         .clock = &app->clock,
         .log = &app->log,
     };
-    enum status status;
 
     options.inputs.calls_services = settings->http_allow != NULL &&
                                     settings->http_allow[0] != NULL;
-    status = script_open(&options, script, diag);
+    return options;
+}
+
+enum status application_script_open(struct application *app,
+                                    const struct script_options *options,
+                                    struct script **script, struct diag *diag)
+{
+    enum status status = script_open(options, script, diag);
+
     if (status != STATUS_OK || app->catalog == NULL)
         return status;
     status = first_names_read(app, *script, diag);
@@ -92,6 +100,15 @@ enum status application_script(struct application *app, struct text bundle,
         *script = NULL;
     }
     return status;
+}
+
+enum status application_script(struct application *app, struct text bundle,
+                               struct script **script, struct diag *diag)
+{
+    const struct script_options options = application_script_options(app,
+                                                                     bundle);
+
+    return application_script_open(app, &options, script, diag);
 }
 
 /* How long a host may be silent inside a transaction: one lease, or one handler
@@ -295,13 +312,13 @@ static enum status open_database(struct application *app, unsigned needs,
     return status == STATUS_OK && writes ? moved_check(app, diag) : status;
 }
 
-/* An application that only appends events needs no scripts folder. */
+/* A host, and an application that only appends events, need no scripts. */
 static bool has_scripts(const struct settings *settings)
 {
     struct buffer path = BUFFER_EMPTY;
     bool there;
 
-    buffer_printf(&path, "%s/%s", settings->app_dir, settings->scripts);
+    path_join(settings->app_dir, settings->scripts, &path);
     there = access(path.data, F_OK) == 0;
     buffer_free(&path);
     return there;

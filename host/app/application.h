@@ -38,9 +38,10 @@ struct application {
     const struct settings *settings; /* borrowed */
     struct clock clock;
     struct log log;
-    struct telemetry telemetry; /* set by the process that runs a host */
-    struct notes *notes;        /* base/telemetry/notes.h */
-    struct chain_watch *chains; /* set while a host runs */
+    struct telemetry telemetry;  /* set by the process that runs a host */
+    struct notes *notes;         /* base/telemetry/notes.h */
+    struct chain_watch *chains;  /* set while a host runs */
+    struct handler_reads *reads; /* likewise */
     struct uuid_source ids;
     struct installation installation; /* valid if `db` is set */
     int64_t installation_read_at;     /* see installation_name_refresh */
@@ -104,6 +105,13 @@ int64_t application_timeout(const struct settings *settings);
 enum status application_script(struct application *app, struct text bundle,
                                struct script **script,
                                struct diag *diag) MUST_CHECK;
+/** The two halves of application_script, for a caller that alters options. */
+struct script_options application_script_options(const struct application *app,
+                                                 struct text bundle);
+enum status application_script_open(struct application *app,
+                                    const struct script_options *options,
+                                    struct script **script,
+                                    struct diag *diag) MUST_CHECK;
 /** Undoes application_reach. */
 void application_disconnect(struct application *app);
 /** Reads the time against which ages are measured: the database's clock plus

@@ -2,12 +2,14 @@
 
 #include "app/call_connection.h"
 #include "app/feature.h"
+#include "app/handler_reads.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "engine/core/sources.h"
 #include "engine/rows/delivery_name.h"
 #include "model/effect/listener.h"
+#include "model/event_correction.h"
 #include "model/http/caller.h"
 #include "model/projection/projection.h"
 #include "model/projection/sql_projection.h"
@@ -38,6 +40,8 @@ struct aggregates_options declared_consumer_aggregates(struct application *app)
     struct aggregates_options options = {
         .handler = script_handler(app->script),
         .types = script_event_types(app->script),
+        .application = app->settings->application,
+        .release = script_version(app->script),
         .dialect = db_dialect(app->db),
         .names = &app->settings->names,
         .store = app->store,
@@ -46,7 +50,7 @@ struct aggregates_options declared_consumer_aggregates(struct application *app)
         .log = &app->log,
         .telemetry = app->telemetry,
         .payload_limit = app->settings->limit_payload,
-        .strict = app->settings->inputs.strict,
+        .strict = script_is_strict(app->script),
         .erasable = event_types_have_personal(script_event_types(app->script)),
     };
 
@@ -86,6 +90,7 @@ struct effects_options declared_consumer_effects(struct application *app)
         .metrics = app->telemetry.metrics,
         .notes = app->notes,
         .chains = app->chains,
+        .models = handler_reads_wait(app),
         .db = app->db,
         .later_db = &app->db,
         .second = call_connection_of(app),
@@ -187,12 +192,12 @@ void declared_consumer_init(struct declared_consumer *declared,
         .stable_key = declaration->stable_key,
         .states_start = declaration->states_start,
         .starts_now = declaration->starts_now,
-        .takes_keyless = declaration->kind == DECLARATION_LISTENER ||
-                         declaration->kind == DECLARATION_ROUTE,
+        .takes_keyless = declaration->kind != DECLARATION_SAGA,
         .retracts = declaration->retracts,
         .passes_gaps = declaration->passes_gaps,
         .stream_table = declaration_stream_table(declaration),
         .named_types = declaration->nstored,
+        .corrections = event_correction_digests(handler.event_types),
         .renamed_from = declaration->renamed_from,
         .nrenamed_from = declaration->kind != DECLARATION_PROJECTION
                              ? declaration->nrenamed_from

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "engine/rows/registry.h"
+#include "store/schema/table_definition.h"
 
 /* Converts the declaration for the schema layer. The caller frees `fields`. */
 static struct query_table table_of(const struct declaration *declaration)
@@ -215,8 +216,8 @@ enum status declared_table_script_in(struct db *db,
                                      const struct declaration *declaration,
                                      struct diag *diag)
 {
-    const enum status status = db_script(db, declaration->tables_sql, DB_SCRIPT,
-                                         diag);
+    const enum status status = table_definition_run(db, declaration->tables_sql,
+                                                    diag);
 
     if (status != STATUS_PERMANENT)
         return status;

@@ -10,12 +10,12 @@
 
 struct consumer;
 struct deployment;
-struct contest_superseded;
+
 struct high_water_mark;
 struct plan;
 struct delivery_name;
 struct route;
-struct state_table;
+struct operate_result;
 
 enum feature_phase {
     /* Checks need no database. `status` skips the settings, because it may run
@@ -39,15 +39,8 @@ struct feature_deploy {
                                          const struct script *, struct diag *);
     /** Only reads; see INSPECTIONS in app/deploy/plan/plan.c. */
     enum status (*plan[FEATURE_FINDINGS])(struct plan *, struct diag *);
-    /** Writes in the transaction that activates the consumers. */
-    enum status (*record)(const struct state_table *, const struct script *,
-                          struct diag *);
-    /** Takes over the work that has no leases, after that transaction. */
-    enum status (*activate)(const struct deployment *, struct diag *);
-    /** Counts such work of the running scripts that a later deployment has
-     * taken. It runs in the caller's snapshot. */
-    enum status (*superseded)(struct application *, struct contest_superseded *,
-                              struct diag *);
+    /** Writes in the transaction of the switch. */
+    enum status (*record)(const struct deployment *, struct diag *);
 };
 
 /** Runs the declarations of the kind DECLARATION_ROUTE. */
@@ -68,6 +61,9 @@ struct feature_route {
 struct feature {
     const struct op *const *ops; /* app/ops/ops.h */
     struct feature_deploy deploy;
+    /** Sets the result only if it has unsubscribed something of that name. */
+    enum status (*unsubscribe)(struct application *, const char *name,
+                               struct operate_result *, struct diag *);
     const struct host_task *const *tasks; /* run/host/host_tasks.h */
     const struct status_part *status;     /* app/status/status_part.h */
     const struct cleanup_kind *cleanup;   /* run/upkeep/cleanup.h */

@@ -28,7 +28,7 @@ static enum status begin_in_topics(struct application *app,
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
     bool has_run = false;
-    enum status status = registry_states(app->db, note_consumer, &has_run,
+    enum status status = registry_states(app->db, NULL, note_consumer, &has_run,
                                          diag);
 
     for (const struct declaration *d = list; has_run && d < list + count; d++)
@@ -82,7 +82,7 @@ static enum status begin_causes(struct application *app,
                                 struct diag *diag)
 {
     bool has_run = false;
-    enum status status = registry_states(app->db, note_consumer, &has_run,
+    enum status status = registry_states(app->db, NULL, note_consumer, &has_run,
                                          diag);
 
     return status == STATUS_OK
@@ -122,7 +122,7 @@ enum status installation_name_refresh(struct application *app,
                                                     &app->settings->names);
     enum status status;
 
-    if (now - app->installation_read_at < running_hosts_timeout(app))
+    if (now - app->installation_read_at < app->settings->lease_duration_us)
         return STATUS_OK;
     status = installation_read(&app->installation, &state, diag);
     if (status == STATUS_OK)

@@ -137,15 +137,29 @@ enum status table_sources_check(const struct application *app,
     return STATUS_OK;
 }
 
+enum status table_sources_check_named(struct application *app,
+                                      const struct script *script,
+                                      struct diag *diag)
+{
+    const struct source_declarations *sources = script_sources(script);
+    struct arena arena = ARENA_EMPTY;
+    struct source_place place;
+    enum status status = STATUS_OK;
+
+    /* `dev` and the testing kit do without other databases. */
+    if (app->settings->isolated || app->stand_in != NULL)
+        return STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && i < sources->count; i++)
+        status = locate(app, &sources->items[i], &arena, &place, diag);
+    arena_free(&arena);
+    return status;
+}
+
 enum status table_sources_require(struct application *app, const char *topic,
                                   struct diag *diag)
 {
-    enum status status = STATUS_OK;
-
-    if (app->script == NULL)
-        status = application_script(app, TEXT_NONE, &app->script, diag);
-    if (status != STATUS_OK || find(app, topic_table_source(topic)) != NULL)
-        return status;
+    if (find(app, topic_table_source(topic)) != NULL)
+        return STATUS_OK;
     return diag_set(diag, STATUS_USAGE,
                     "no script declares a source '%.200s'; `moontide check` "
                     "lists the declarations",

@@ -25,12 +25,16 @@ enum status table_sources_preview(struct application *app,
 enum status table_sources_check(const struct application *app,
                                 struct diag *diag) MUST_CHECK;
 
-/** Loads the scripts unless they are loaded. USAGE if they declare no source
- * for this topic. */
+/** USAGE unless the scripts declare a source for this topic. */
 enum status table_sources_require(struct application *app, const char *topic,
                                   struct diag *diag) MUST_CHECK;
 
 /** Closes the connections of the sources until they are read again. */
 void table_sources_rest(struct application *app);
+
+/** CONFIG if `databases` lacks the database of one of the script's sources. */
+enum status table_sources_check_named(struct application *app,
+                                      const struct script *script,
+                                      struct diag *diag) MUST_CHECK;
 
 #endif

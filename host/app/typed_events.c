@@ -2,6 +2,7 @@
 
 #include "app/feature.h"
 #include "app/listener_files.h"
+#include "model/typed/job_subscription.h"
 #include "model/typed/typed_schema.h"
 
 struct typed_env typed_events_env(struct application *app,
@@ -16,7 +17,7 @@ struct typed_env typed_events_env(struct application *app,
         .installation = &app->installation,
         .clock = &app->clock,
         .notify = app->settings->notify,
-        .strict = app->settings->inputs.strict,
+        .strict = script != NULL && script_is_strict(script),
         .log = &app->log,
         .version = script != NULL ? script_version(script) : "",
         .arena = arena,
@@ -75,12 +76,29 @@ enum status typed_events_prepare_type(struct typed_review *review,
         &review->env, type, review->create ? creation : TYPED_MUST_EXIST, diag);
 }
 
+enum status typed_events_mark_subscribed(struct application *app,
+                                         const struct script *script,
+                                         struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const struct typed_env env = typed_events_env(app, script, &arena);
+    const enum status status = script != NULL
+                                   ? job_subscription_mark_types(&env, diag)
+                                   : STATUS_OK;
+
+    arena_free(&arena);
+    return status;
+}
+
 enum status typed_events_create(struct application *app,
                                 const struct script *script, struct diag *diag)
 {
     struct typed_review review = {.env = typed_events_env(app, script, NULL),
                                   .create = app->settings->schema_create};
-    enum status status = typed_events_each(&review, check_names, diag);
+    enum status status = typed_events_mark_subscribed(app, script, diag);
+
+    if (status == STATUS_OK)
+        status = typed_events_each(&review, check_names, diag);
 
     return status == STATUS_OK
                ? typed_events_each(&review, typed_events_prepare_type, diag)

@@ -17,6 +17,12 @@ enum status typed_events_check_names(struct application *app,
                                      const struct script *script,
                                      struct diag *diag) MUST_CHECK;
 
+/** Reads which types are stored for a removed job handler. typed_events_create
+ * does so too. */
+enum status typed_events_mark_subscribed(struct application *app,
+                                         const struct script *script,
+                                         struct diag *diag) MUST_CHECK;
+
 struct typed_review {
     struct typed_env env;
     bool create;

@@ -15,6 +15,7 @@
 #define REFUSAL_VERSION     "version-conflict"
 #define REFUSAL_ID          "id-reused"
 #define REFUSAL_HALTED      "projection-halted"
+#define REFUSAL_REPLAYING   "projection-replaying"
 #define REFUSAL_TAGS        "tags-not-indexed"
 #define REFUSAL_DEAD_LETTER "dead-letter"
 #define REFUSAL_CLOSED      "stream-closed"

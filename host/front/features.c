@@ -3,6 +3,7 @@
 #include "app/ops/letters/op_dead_letter_export.h"
 #include "app/ops/operate/op_consumers.h"
 #include "app/ops/operate/op_deadlines.h"
+#include "app/ops/operate/op_releases.h"
 #include "app/ops/operate/op_scripts.h"
 #include "app/ops/operate/op_topics.h"
 #include "app/ops/read/op_aggregates.h"
@@ -38,6 +39,7 @@ static const struct feature core = {
                                       op_history,
                                       op_aggregates,
                                       op_close,
+                                      op_releases,
                                       op_sagas,
                                       op_saga_actions,
                                       op_saga_resolve,

@@ -127,6 +127,7 @@ struct declaration {
     bool single_owner;       /* distribution = "single-owner" */
     bool rebuild_on_change;  /* on_change = "rebuild" */
     bool side_by_side;       /* on_change = "side-by-side" */
+    bool follows_code;       /* is_replayable, and has no on_change */
     bool own_key;            /* a key function replaces the message's key */
     const char *first_field; /* the member of moontide.by_first, or NULL */
     bool retracts;           /* handles READ_MODEL_RETRACTED */
@@ -173,8 +174,10 @@ struct declaration {
     bool by_tags;
     /* listeners */
     struct delivery_rule delivery;
-    bool starts_now;   /* start = "now": skips earlier messages */
-    bool states_start; /* a saga's script has `start` */
+    bool starts_now;      /* start = "now": skips earlier messages */
+    bool states_rebuild;  /* the script has `on_rebuild` */
+    bool ignores_rebuilt; /* on_rebuild = "ignore" */
+    bool states_start;    /* a saga's script has `start` */
     /* Fields for sagas. Their key function is `id`; `starts_now` also
      * applies. */
     const bool *starts; /* per type: whether it starts a saga */
@@ -196,25 +199,22 @@ struct declaration {
     const struct publisher *publisher;
     bool maps;                      /* has a map function */
     struct fingerprint fingerprint; /* projections only */
-    char version[DIGEST_LEN + 1];   /* see engine/rows/owner.h */
-    /* The code part and the version without the files of typed events, or "";
-     * see app/deploy/facts/own_code.h. */
-    char own_code[FINGERPRINT_PART_MAX + 1];
-    char own_version[DIGEST_LEN + 1];
+    char version[DIGEST_LEN + 1];   /* see fingerprint_version */
+    /* Projections: what the code part digests; see
+     * lua/moontide/declare_code.lua. */
+    const struct text *code;
+    size_t ncode;
+    /* A keyed projection that reads no other program's table. By default, it is
+     * rebuilt side by side. */
+    bool is_replayable;
     /* Digest of all that the key function can read, or "". It is in no
      * fingerprint; see app/deploy/facts/manifest.h. */
     const char *key_reach;
     /* The same without the names of locals, or "" if the key is no function of
      * the scripts. */
     const char *key_logic;
-    /* Like those two, but with only the upcast steps that can change a key. */
-    const char *key_core;
-    /* As earlier releases computed them for the same scripts; see
-     * fingerprint.earlier_keys. */
-    struct {
-        const char *version, *key_reach;
-    } earlier[FINGERPRINT_EARLIER];
-    size_t nearlier;
+    /* Listeners and sagas: a digest of all that their functions can read. */
+    const char *logic;
     /* The key function reads only its message. Other keys therefore need a new
      * text or upcast step, which a deployment notices. */
     bool stable_key;

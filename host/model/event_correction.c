@@ -1,5 +1,6 @@
 #include "model/event_correction.h"
 
+#include "base/hash.h"
 #include "base/json.h"
 #include "model/empty_lists.h"
 
@@ -22,6 +23,22 @@ event_correction_find(const struct event_types *types, struct text type,
     return found != NULL ? bsearch(id, found->corrections, found->ncorrections,
                                    sizeof(*found->corrections), compare)
                          : NULL;
+}
+
+static int64_t digest(const void *types, struct text type,
+                      const struct uuid *id)
+{
+    const struct event_correction *c = event_correction_find(types, type, id);
+
+    if (c == NULL)
+        return 0;
+    return event_correction_ignores(c) ? 1
+                                       : (int64_t)(hash_fnv1a64(c->patch) | 1);
+}
+
+struct corrections event_correction_digests(const struct event_types *types)
+{
+    return (struct corrections){digest, types};
 }
 
 static void write_name(struct buffer *out, struct text name)

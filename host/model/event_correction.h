@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/uuid.h"
+#include "engine/rows/replay_skips.h"
 #include "model/event_types.h"
 
 struct event_correction {
@@ -20,6 +21,9 @@ struct event_correction {
 const struct event_correction *
 event_correction_find(const struct event_types *types, struct text type,
                       const struct uuid *id);
+
+/** The corrections as the engine sees them. `types` is borrowed. */
+struct corrections event_correction_digests(const struct event_types *types);
 
 static inline bool event_correction_ignores(const struct event_correction *c)
 {

@@ -61,7 +61,7 @@ struct event_type {
     bool has_fields; /* appends validate the payload against `fields` */
     const struct declaration_field *fields; /* sorted by name */
     size_t nfields;
-    const struct typed_layout *layout; /* NULL unless store = "typed" */
+    struct typed_layout *layout; /* NULL unless store = "typed" */
     bool recorded;
     bool archives; /* archive = true: its tags do not keep it in the store */
     bool extra_fields;                     /* undeclared members are allowed */

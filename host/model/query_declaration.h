@@ -7,11 +7,6 @@
 #include "driver/db/db.h"
 #include "model/declaration.h"
 
-struct query_source {
-    const char *name;
-    bool is_keyed;
-};
-
 struct query_declaration {
     const char *name, *file;
     int line;
@@ -30,10 +25,6 @@ struct query_declaration {
     bool is_shared;        /* one text for all dialects */
     /* The most places among the keyed projections' decimals that it uses. */
     int stored_scale;
-    struct query_source *tables; /* the declared ones that it reads */
-    size_t ntables;
-    const struct declaration *consumers; /* all of the script */
-    size_t nconsumers;
     const char *problem; /* only in a spec: why it cannot run, or NULL */
 };
 

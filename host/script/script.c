@@ -14,6 +14,7 @@
 #include "script/declare/declare_lint.h"
 #include "script/declare/declare_schedule.h"
 #include "script/declare/declare_warnings.h"
+#include "script/script_needs.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/source_bundle.h"
 #include "script/vm/source_set.h"
@@ -313,6 +314,7 @@ static bool renew(void *owner)
         moved = load_all(fresh, &kept, &diag) == STATUS_OK &&
                 declares_same(&script->set, &fresh->set) &&
                 handler_call_move(script->code, fresh->state, &fresh->set);
+        fresh->state->inputs.stands_in = false;
     }
     script_state_close(moved ? script->state : fresh->state);
     free_renewed(moved ? script->renewed : fresh);
@@ -323,62 +325,132 @@ static bool renew(void *owner)
     return moved;
 }
 
-enum status script_open(const struct script_options *options,
-                        struct script **script_out, struct diag *diag)
+/* A stored bundle is verified before any of its code runs. */
+static enum status open_sources(const struct script_options *options,
+                                struct source_set **sources, struct diag *diag)
 {
-    bool from_disk = options->bundle.data == NULL;
-    const struct state_options state_options = {
+    char version[DIGEST_LEN + 1];
+    enum status status;
+
+    if (options->bundle.data == NULL) {
+        *sources = source_set_new();
+        return STATUS_OK;
+    }
+    status = source_bundle_read(options->bundle, sources, diag);
+    if (status != STATUS_OK || options->version == NULL)
+        return status;
+    source_set_version(*sources, version);
+    if (strcmp(version, options->version) == 0)
+        return STATUS_OK;
+    source_set_free(*sources);
+    return diag_set(diag, STATUS_INVALID, "its text does not match its digest");
+}
+
+static struct state_options
+state_options_of(const struct script_options *options,
+                 const struct source_set *sources)
+{
+    struct state_options state = {
         .time_us = options->limits.time_us,
         .memory = options->limits.memory,
         .jit = options->jit,
         .grants = options->grants,
         .inputs = options->inputs,
-        .app_dir = from_disk ? options->app_dir : NULL,
-        .scripts = from_disk ? options->scripts : NULL,
         .log = options->log,
     };
-    struct script *script = mem_alloc(sizeof(*script));
+
+    if (options->bundle.data != NULL) {
+        state.inputs.strict = source_set_settings(sources)->strict;
+        state.inputs.released = source_set_settings(sources)->app.data;
+        return state;
+    }
+    state.app_dir = options->app_dir;
+    state.scripts = options->scripts;
+    if (state.inputs.released == NULL)
+        state.inputs.released = script_inputs_own_release(&state.inputs);
+    return state;
+}
+
+/* Completes the release that has been read from disk. */
+static enum status seal(struct script *script, struct diag *diag)
+{
+    struct script_state *state = script->state;
+    struct buffer bundle = BUFFER_EMPTY;
+    enum status status;
+
+    source_set_seal(state->sources, state);
+    status = script_needs_record(state, script->state_options.grants,
+                                 &script->set, diag);
+    source_bundle_write(state->sources, &bundle);
+    if (status == STATUS_OK && bundle.len > (size_t)SOURCE_BUNDLE_MAX_MIB << 20)
+        status = diag_set(
+            diag, STATUS_CONFIG,
+            "the scripts, their modules, their SQL files and "
+            "`app` have %zu bytes, and a release holds at most %d "
+            "MiB; move large data into a table",
+            bundle.len, SOURCE_BUNDLE_MAX_MIB);
+    buffer_free(&bundle);
+    return status == STATUS_OK ? check_late(state, diag) : status;
+}
+
+static enum status load_release(struct script *script,
+                                const struct script_options *options,
+                                struct diag *diag)
+{
+    struct script_state *state = script->state;
+    const bool from_disk = options->bundle.data == NULL;
+    enum status status = from_disk || options->inputs.stands_in
+                             ? STATUS_OK
+                             : script_needs_check(state, options->grants, diag);
+
+    if (status == STATUS_OK)
+        status = load_all(script, options, diag);
+    if (status == STATUS_OK)
+        status = from_disk ? seal(script, diag)
+                           : script_needs_check_keys(state->sources,
+                                                     &script->set, diag);
+    state->limits.loads = true;
+    if (status == STATUS_OK)
+        status = personal_call_check(state, &script->set.event_types, diag);
+    state->limits.loads = state->inputs.stands_in = false;
+    return status == STATUS_OK ? find_warnings(script, diag) : status;
+}
+
+enum status script_open(const struct script_options *options,
+                        struct script **script_out, struct diag *diag)
+{
     struct handler_call_options call_options = {
         .payload = options->limits.payload,
         .renew = renew,
-        .owner = script,
         .log = options->log,
     };
-    enum status status = script_state_open(&state_options, &script->state,
-                                           diag);
+    struct source_set *sources;
+    struct script *script;
+    enum status status = open_sources(options, &sources, diag);
 
     if (status != STATUS_OK)
+        return status;
+    script = mem_alloc(sizeof(*script));
+    script->state_options = state_options_of(options, sources);
+    status = script_state_open(&script->state_options, &script->state, diag);
+    if (status != STATUS_OK)
         goto fail_state;
-    script->state_options = state_options;
-    script->state_options.app_dir = NULL;
+    script->state->sources = sources;
     script->set = (struct declare_set){
         .arena = &script->arena,
         .dialect = options->dialect,
         .partitions = options->partitions,
         .policy = options->policy,
     };
-    if (from_disk)
-        script->state->sources = source_set_new();
-    else
-        status = source_bundle_read(options->bundle, &script->state->sources,
-                                    diag);
-    if (status == STATUS_OK)
-        status = load_all(script, options, diag);
+    status = load_release(script, options, diag);
     if (status != STATUS_OK)
         goto fail_load;
-    if (from_disk)
-        source_set_seal(script->state->sources, script->state);
-    status = check_late(script->state, diag);
-    script->state->limits.loads = true;
-    if (status == STATUS_OK)
-        status = personal_call_check(script->state, &script->set.event_types,
-                                     diag);
-    script->state->limits.loads = false;
-    if (status == STATUS_OK)
-        status = find_warnings(script, diag);
-    if (status != STATUS_OK)
-        goto fail_load;
-    source_set_version(script->state->sources, script->version);
+    /* A renewed state needs neither the disk nor the caller's text. */
+    script->state_options.app_dir = NULL;
+    script->state_options.inputs.released = script->state->inputs.released =
+        source_set_settings(sources)->app.data;
+    source_set_version(sources, script->version);
+    call_options.owner = script;
     call_options.state = script->state;
     call_options.set = &script->set;
     status = handler_call_open(&call_options, &script->code, diag);
@@ -388,9 +460,10 @@ enum status script_open(const struct script_options *options,
     return STATUS_OK;
 
 fail_load:
-    close_state(script);
+    script_state_close(script->state);
     arena_free(&script->arena);
 fail_state:
+    source_set_free(sources);
     mem_free(script);
     return status;
 }
@@ -427,6 +500,11 @@ const struct source_digest *script_files(const struct script *script,
 void script_bundle(const struct script *script, struct buffer *out)
 {
     source_bundle_write(script->state->sources, out);
+}
+
+const struct source_settings *script_settings(const struct script *script)
+{
+    return source_set_settings(script->state->sources);
 }
 
 static int step_lint(lua_State *L)

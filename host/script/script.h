@@ -36,8 +36,9 @@ struct script_options {
     const char *app_dir; /* folder of moontide.conf.lua */
     const char *scripts; /* folder of declarations, relative to app_dir */
     /* A source bundle to load instead of the files on disk; unused if .data is
-     * NULL. */
+     * NULL. Its `strict` and `app` replace those of `inputs`. */
     struct text bundle;
+    const char *version; /* that the bundle must have, or NULL */
     const char *dialect; /* picks SQL texts given per dialect */
     int partitions;
     struct script_limits limits;
@@ -63,7 +64,7 @@ void script_close(struct script *script); /* NULL is allowed */
 const struct declaration *script_declarations(const struct script *script,
                                               size_t *count);
 
-/** A digest of the names and bytes of all loaded files. */
+/** The digest of the release: all loaded files, and script_settings. */
 const char *script_version(const struct script *script);
 
 /**
@@ -72,7 +73,9 @@ const char *script_version(const struct script *script);
 const struct source_digest *script_files(const struct script *script,
                                          size_t *count);
 
-/** Appends the files as they were read, for script_options.bundle. */
+const struct source_settings *script_settings(const struct script *script);
+
+/** Appends the release as it was read, for script_options.bundle. */
 void script_bundle(const struct script *script, struct buffer *out);
 
 /**
@@ -87,7 +90,7 @@ void script_log_warnings(struct script *script, const struct log *log);
 enum status script_annotations(struct script *script, struct buffer *out,
                                struct diag *diag) MUST_CHECK;
 
-/** Whether the scripts were loaded with the setting `strict`. */
+/** The release's `strict`, which may differ from the host's setting. */
 bool script_is_strict(const struct script *script);
 
 /** One message for each declaration that `strict` would protect. */

@@ -157,11 +157,23 @@ local function check_distribution(d, word)
 end
 
 local function check_on_change(d, on_change)
-  if on_change ~= nil and on_change ~= "rebuild" and on_change ~= "side-by-side" then
-    fail(d, 'on_change is %s; it must be "rebuild", or omitted to halt the projection when its declaration changes'
-      .. '; a projection also accepts "side-by-side"', describe(on_change))
+  if on_change ~= nil and on_change ~= "rebuild" and on_change ~= "side-by-side" and on_change ~= "continue" then
+    fail(d, 'on_change is %s; it must be "continue", "rebuild" or "side-by-side"', describe(on_change))
   end
   return on_change
+end
+
+--- A consumer that undoes states must see each of them.
+---@param d table
+---@param word any
+---@return string?
+local function check_on_rebuild(d, word)
+  if word ~= nil and word ~= "ignore" and word ~= "handle" then
+    fail(d, 'on_rebuild is %s; it must be "ignore" or "handle"', describe(word))
+  elseif word == "ignore" and d.handlers["read-model.Retracted"] then
+    fail(d, 'on_rebuild = "ignore" would retract states that it never saw; remove it')
+  end
+  return word
 end
 
 local function check_start(d, start)
@@ -261,6 +273,7 @@ end
 
 local function build_consumer(d, spec)
   check_keys(d, spec)
+  require("moontide.declare_reach").remember(d, spec)
   sources.build(d, spec)
   d.revision = (spec.revision == nil or d.kind == "saga") and 1 -- a saga's option describes its state
     or take.range(d, "revision", spec.revision, 1, take.NUMBER_MAX, true)
@@ -286,6 +299,7 @@ local function build_consumer(d, spec)
     d.handlers, d.types = take_handlers(d, spec.on, d.kind == "saga" and spec.steps or nil)
   end
   sources.check_types(d)
+  d.on_rebuild = check_on_rebuild(d, spec.on_rebuild)
   d.retry = take.retry(d, spec.retry)
   d.on_error = take_on_error(d, spec.on_error)
   if d.kind == "projection" then
@@ -316,7 +330,7 @@ local function build_consumer(d, spec)
   else
     d.fields = {}
     d.reset = take.a_function(d, spec, "reset")
-    if d.on_change and not d.reset then
+    if d.on_change and d.on_change ~= "continue" and not d.reset then
       fail(d, 'on_change = "%s" needs reset = function(ctx) ... end, which empties the tables', d.on_change)
     elseif d.on_change == "side-by-side" and spec.tables == nil then
       fail(d, 'on_change = "side-by-side" needs a `tables` file, from which the new tables are created')
@@ -549,6 +563,7 @@ function declare.finish(inspect, library, untimed)
   sources.digest_keys(consumers, event_types, inspect)
   untimed(require("moontide.declare_reach").digest_states, aggregates, event_types, inspect, library)
   require("moontide.declare_reach").digest_inputs(consumers, event_types, inspect, library)
+  untimed(require("moontide.declare_code").digest, consumers, event_types, inspect, library)
   decision.check_all(ordered, tags.add_implicit)
   tags.check_all(ordered, inspect, library)
   personal.check_all(consumers, event_types, aggregates)
@@ -557,6 +572,8 @@ function declare.finish(inspect, library, untimed)
   end
   event_types.exposed, event_types.ambiguous =
     require("moontide.declare_strict").check_all(ordered, event_types, inspect)
+  require("moontide.declare_reach").digest_readers(consumers, inspect)
+  require("moontide.declare_reach").digest_readers(aggregates, inspect)
   table.sort(publishers, by_name)
   check_publishers(publishers)
   envelope.check_all(publishers, consumers)

@@ -29,19 +29,6 @@ local function view_of(real, names, has_metatable)
   return setmetatable(view, has_metatable and { __index = function() end } or nil)
 end
 
--- The members that declarations have gained since 0.5.0.
-local LATER = { key_core = true }
-
----@param declaration table
----@return table view that is digested in its place
-function builtins.declaration(declaration)
-  local view = {}
-  for name, member in next, declaration do
-    if not LATER[name] then view[name] = member end
-  end
-  return view
-end
-
 --- Maps each of Moontide's tables to the table that is digested in its place.
 ---@param inspect moontide.Inspect
 ---@param lacks? table<string, true> an item of EARLIER

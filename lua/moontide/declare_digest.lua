@@ -12,7 +12,7 @@ local builtins = require "moontide.declare_builtins"
 local concat, type = table.concat, type
 local next = pairs {} -- the sandbox's own `next` is a slower wrapper
 
---- See fingerprint_compute_inspect in script/declare/fingerprint_compute.h.
+--- See fingerprint_compute_push_inspect in script/declare/fingerprint_compute.h.
 ---@alias moontide.Inspect fun(value: function|table): any, any, any, any, any
 
 --- The text of a table or function. In a list, its pieces alternate with the tables and functions that it refers to.
@@ -74,7 +74,7 @@ function Digests:open(value)
   local real, meta = self.inspect(value)
   local view = self.views[real]
   if view then return view, getmetatable(view) end
-  return self.is_declaration(value) and builtins.declaration(real) or real, meta
+  return real, meta
 end
 
 ---@param value table

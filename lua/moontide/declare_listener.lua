@@ -6,7 +6,7 @@ local DEFERRED_ONLY = {
 }
 
 local listener = {
-  KEYS = { "start", "tables", "delivery", "concurrency", "rate", "renamed_from", unpack(DEFERRED_ONLY) },
+  KEYS = { "start", "tables", "delivery", "concurrency", "rate", "renamed_from", "on_rebuild", unpack(DEFERRED_ONLY) },
 }
 
 local ALLOWED = {

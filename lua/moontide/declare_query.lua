@@ -5,7 +5,7 @@ local take = require "moontide.declare_take"
 local fail = take.fail
 
 local KEYS = { "args", "reads", "sql", "fields", "max_rows", "time_limit" }
-local RESERVED = { "wait", "timeout", "past_dead_letters" } -- they share the URL with the arguments
+local RESERVED = { "wait", "timeout", "past_dead_letters", "partial_rows" } -- they share the URL with the arguments
 local ROWS, ROWS_MAX, SQL_MAX, TIME_MAX = 1000, 100000, 65536, 60e6
 
 local M = {}

@@ -67,13 +67,26 @@ function reach.digest_states(aggregates, event_types, inspect, library)
   end
 end
 
+---@param d table
+---@param sources table[]
+---@return table<string, table> columns and map of each of its table sources
+function reach.columns_of(d, sources)
+  local columns = {}
+  for _, source in ipairs(sources) do
+    for _, topic in ipairs(d.sources) do
+      if topic == "table:" .. source.name then columns[topic] = { source.columns, source.map } end
+    end
+  end
+  return columns
+end
+
 --- The functions that compute a projection's results, and the columns of its table sources.
 ---@param d table
 ---@param sources table[]
 ---@param event_types table[]
 ---@return function[] functions, table<string, table> columns
 local function inputs_of(d, sources, event_types)
-  local functions, columns, applied = { d.initial }, {}, {}
+  local functions, applied = { d.initial }, {}
   for _, event_type in ipairs(d.types) do
     applied[event_type], functions[#functions + 1] = true, d.handlers[event_type]
   end
@@ -81,15 +94,10 @@ local function inputs_of(d, sources, event_types)
   for _, event_type in ipairs(event_types) do
     if applied["*"] or applied[event_type.name] then functions[#functions + 1] = event_type.upcast end
   end
-  for _, source in ipairs(sources) do
-    for _, topic in ipairs(d.sources) do
-      if topic == "table:" .. source.name then columns[topic] = { source.columns, source.map } end
-    end
-  end
-  return functions, columns
+  return functions, reach.columns_of(d, sources)
 end
 
---- Sets `state_reach` of each projection, so that a deployment notices changes that no fingerprint covers.
+--- Sets `state_reach` of each consumer, so that a deployment notices changes that no fingerprint covers.
 ---@param consumers { [integer]: table, sources: table[] }
 ---@param event_types table[] sorted by name
 ---@param inspect moontide.Inspect
@@ -100,6 +108,29 @@ function reach.digest_inputs(consumers, event_types, inspect, library)
     if d.kind == "projection" or d.kind == "sql_projection" then
       d.state_reach = digests:of({ inputs_of(d, consumers.sources, event_types) },
         { file = d.returned_by, budget = INPUT_MEMBERS })
+    else
+      local columns = reach.columns_of(d, consumers.sources)
+      d.state_reach = next(columns) and digests:of(columns, { file = d.returned_by, budget = INPUT_MEMBERS }) or nil
+    end
+  end
+end
+
+---@type table<table, table>
+local specs = setmetatable({}, { __mode = "k" })
+
+--- Keeps the options that a script has given for a declaration.
+---@param d table
+---@param spec table
+function reach.remember(d, spec) specs[d] = spec end
+
+--- Sets `logic` of each listener and saga, which only an edit of its own functions and their helpers changes.
+---@param declarations table[]
+---@param inspect moontide.Inspect
+function reach.digest_readers(declarations, inspect)
+  local digests = digest.new(inspect)
+  for _, d in ipairs(declarations) do
+    if d.kind == "listener" or d.kind == "saga" then
+      d.logic = digests:of(specs[d] or d.handlers, { anonymous = true, budget = INPUT_MEMBERS })
     end
   end
 end

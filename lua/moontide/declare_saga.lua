@@ -21,7 +21,7 @@ local RESERVED = "moontide:" -- beginning of the names of the host's own deadlin
 
 local saga = {
   KEYS = { "id", "starts", "unknown", "initial", "deadlines", "start", "steps", "on_end", "associations",
-    "renamed_from", "revision", "upcast", "restart", "cancels", "on_cancel_refused" },
+    "renamed_from", "revision", "upcast", "restart", "cancels", "on_cancel_refused", "on_rebuild" },
 }
 
 local function take_id(d, spec)

@@ -4,7 +4,6 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 local digest = require "moontide.declare_digest"
-local key_core = require "moontide.declare_key_core"
 local reach = require "moontide.declare_reach"
 local take = require "moontide.declare_take"
 
@@ -136,7 +135,7 @@ end
 
 local ANONYMOUS = { anonymous = true }
 
---- Adds all upcast steps that a key's input has passed to the digests that 0.5.0 stores and compares.
+--- Adds all upcast steps that a key's input has passed to the key's digests.
 ---@param consumers table[]
 ---@param event_type table
 ---@param digests moontide.Digests
@@ -167,7 +166,6 @@ local function digest_keys(consumers, event_types, digests)
     d.key_reach = d.key_digest or has_code and digests:of(d.declared_key) or ""
     -- The key of a saga with associations has further functions.
     d.key_logic = has_code and not next(d.associations or {}) and digests:of(d.declared_key, ANONYMOUS) or ""
-    d.key_core = key_core(d, d.key_logic ~= "" and d.key_logic or d.key_reach, event_types, digests)
     local reads_more = has_code and not reads_only_arguments(inspect, d.declared_key)
     -- Hosts with equal scripts must not share a consumer if their settings give it different keys.
     d.key_values = has_settings and reads_more and d.key_reach or nil

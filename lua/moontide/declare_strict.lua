@@ -36,6 +36,20 @@ local function may_be_nil(field)
   return field.optional and field.name ~= ""
 end
 
+--- The conversions of these fields that can change a result, as text. Null and nil differ only for code that names
+--- the field.
+---@param fields? table[]
+---@param words table<string, true> the names in that code
+---@return string
+function strict.conversions(fields, words)
+  local texts = {}
+  each_field(native.strict and fields or nil, function(field, name, path)
+    if SPELLED[field.type] then texts[#texts + 1] = path .. ":" .. field.type .. (field.scale or "") end
+    if may_be_nil(field) and words[name] then texts[#texts + 1] = path .. "?" end
+  end)
+  return table.concat(texts, " ")
+end
+
 --- The names that a consumer's keys can depend on. A name is false if null and nil give the same key.
 ---@param d table
 ---@param inspect moontide.Inspect

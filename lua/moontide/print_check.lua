@@ -1,7 +1,8 @@
 --- The text of `moontide check`.
 
 local FATES = { ignore = "ignored", dead_letter = "a dead letter", error = "an error" }
-local ON_CHANGE = { ["side-by-side"] = "rebuilt side by side when it changes", rebuild = "rebuilt when it changes" }
+local ON_CHANGE = { ["side-by-side"] = "rebuilt side by side when it changes", rebuild = "rebuilt when it changes",
+  continue = "keeps its rows when its code changes" }
 
 --- The lines below an item's heading. A line that is false is omitted.
 ---@alias moontide.print.Lines (string|false)[]

@@ -179,12 +179,12 @@ local function prove_on_hosts(kit, declaration, events, chains, options)
   local reference, host = on_host(kit, app, function(fresh) inputs.write(fresh, events) end, read, options.settings)
   local good, problem = pcall(function()
     if is_saga then return end
-    host:rebuild(name)
+    host:rebuild(name, { in_place = true })
     host:run()
     compare(name, reference, read(host), "after a rebuild")
     if declaration.retracts then
       host.core:compact()
-      host:rebuild(name)
+      host:rebuild(name, { in_place = true })
       host:run()
       compare(name, reference, read(host), "after compaction and a rebuild")
     end

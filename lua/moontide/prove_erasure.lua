@@ -33,7 +33,7 @@ return function(host, name)
       end
     end
   end
-  host:rebuild(name)
+  host:rebuild(name, { in_place = true })
   host.core:run()
   local failed = host:dead_letters({ consumer = name })[1]
   if failed then

@@ -15,7 +15,6 @@ return {
   strict = true, -- declared values arrive in one form, and null as nil
   outbox = { relay = true, keep = "7d" }, -- without `keep`, rows stay for ever
   jobs = { keep = "7d" },
-  deploy = { abandon_after = "5m" }, -- old hosts go back if the new ones vanish
   test = {
     scratch = true, -- specs never write to the file in DATABASE_URL
     unique = true, -- testing.project enforces unique fields

@@ -39,7 +39,8 @@ end
 -- model anew; the next run replays.
 function Host:rebuild(consumer, options)
   return operate(self, "rebuild", consumer, options,
-    { "key", "keys", "cancel", "restart", "force", "side_by_side", "rollback", "keep", "finish" })
+    { "key", "keys", "cancel", "restart", "force", "replay_skipped", "side_by_side", "in_place",
+      "rollback", "keep", "finish" })
 end
 
 --- unsubscribe(consumer[, { source, force }])

@@ -21,7 +21,7 @@ def fill(bench: Any, db: Any, database: str, events: int) -> None:
     folder = pathlib.Path(bench.WORK / "app-till")
     (folder / "handlers").mkdir(parents=True, exist_ok=True)
     (folder / "handlers/till.lua").write_text(TILL)
-    (folder / "moontide.conf.lua").write_text("return {}\n")
+    (folder / "moontide.conf.lua").write_text('return { application = "till" }\n')
     with open(folder / "events.ndjson", "w", encoding="utf-8") as out:
         for number in range(events // (100 * STREAM) * 100 * STREAM):
             group, place = divmod(number, 100 * STREAM)

@@ -26,8 +26,8 @@ TELL = ("CREATE FUNCTION bench_told() RETURNS trigger LANGUAGE plpgsql AS"
 class Running:
     """A host in the background, ended at the end of the block."""
 
-    def __init__(self, bench, command, **environment):
-        self.log = bench.WORK / "live.log"
+    def __init__(self, bench, command, name="live", **environment):
+        self.log = bench.WORK / f"{name}.log"
         with open(self.log, "wb") as log:
             self.process = subprocess.Popen(
                 [str(word) for word in command], stdout=log, stderr=log,
@@ -338,7 +338,7 @@ def saved_to_live(bench, db, events, saves):
     script = reloading(bench)
     save(script, 0)
     database = bench.new_database(db, "reload", "reload")
-    command = bench.host(db, "reload", database, "run")
+    command = bench.host(db, "reload", database, "run", "--watch")
     command.remove("--quiet")
     bench.wait_until_quiet(bench.QUIET_LIMIT)
     times = []

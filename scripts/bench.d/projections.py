@@ -85,6 +85,9 @@ class Store:
         shutil.rmtree(self.folder, ignore_errors=True)
         (self.folder / "handlers").mkdir(parents=True)
         (self.folder / "moontide.conf.lua").write_text("return {}")
+        # Scripts that share no declaration with the previous ones would be refused.
+        (self.folder / "handlers/shared.lua").write_text(
+            'return require("moontide").aggregate "unused" { apply = {} }')
         names = [f"t{uuid.uuid4().hex[:8]}" for _ in range(copies)]
         for name in names:
             (self.folder / f"handlers/{name}.lua").write_text(script.replace("NAME", name))

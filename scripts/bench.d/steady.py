@@ -185,7 +185,7 @@ def p99_beside_rebuilds(bench: Any, host: Any, db: Any) -> float:
     command = [*CLIENTS, "write", db.url("host"), FAST, WINDOW]
     with subprocess.Popen(list(map(str, command))) as writer:
         while writer.poll() is None:
-            bench.must(bench.host(db, "steady", "host", "rebuild", "p0", "--wait"))
+            bench.must(bench.host(db, "steady", "host", "rebuild", "p0", "--in-place", "--wait"))
     if writer.returncode != 0:
         raise SystemExit("bench: the writer failed")
     return delays(host, db, "host", first)["p99"]

@@ -66,7 +66,7 @@ def seconds_at(bench: Any, options: argparse.Namespace, db: Any, size: int) -> d
             found[name].append(bench.measured(command(*words)).seconds)
         if f'"n":{RARE}}}' not in str(db.rows("stores", "SELECT state FROM rare")):
             raise SystemExit("bench: the rare projection has missed events")
-        bench.must(command("rare", "rebuild", "rare"))
+        bench.must(command("rare", "rebuild", "rare", "--in-place"))
     db.drop("stores")
     return {name: statistics.median(times) for name, times in found.items()}
 
@@ -76,7 +76,8 @@ def stores(bench: Any, options: argparse.Namespace, db: Any) -> list[dict[str, A
         folder = bench.WORK / f"app-{application}"
         shutil.rmtree(folder, ignore_errors=True)
         (folder / "handlers").mkdir(parents=True)
-        (folder / "moontide.conf.lua").write_text("return { partitions = 12 }")
+        (folder / "moontide.conf.lua").write_text(
+            f'return {{ application = "{application}", partitions = 12 }}')
         for name, aggregates in projections.items():
             (folder / f"handlers/{name}.lua").write_text(HANDLER % (name, aggregates))
     size = 4 * options.stored

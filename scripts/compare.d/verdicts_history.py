@@ -85,9 +85,10 @@ class History(Site):
             self.traffic(self.app)
         if not self.check(app):
             return
-        self.plan(app)
-        if app.footer != self.app.footer or self.chooser.random() < 0.6:
-            deployed = self.start(app, "start")
+        # A start of 0.7.0 passes some changes that its reload refuses, and its reload keeps `app`.
+        passes, needs_start = self.plan(app), app.footer != self.app.footer
+        if needs_start or self.chooser.random() < 0.6 and passes:
+            deployed = passes and self.start(app, "start")
         else:
             insists = self.chooser.random() < 0.5
             deployed = self.reload(app) or insists and self.reload(app, "--accept")

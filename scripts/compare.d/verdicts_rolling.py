@@ -36,7 +36,7 @@ class Rollout(Site):
                                     cwd=self.trial.folder, stdout=log, stderr=log)
         self.trial.cleanup.callback(stop, host)
         stage, limit = self.stage("start", decisive=True), time.monotonic() + TIME_LIMIT
-        while host.poll() is None:
+        while host.poll() is None and "this host's files were refused" not in path.read_text():
             if select.select([manager], [], [], 0.05)[0] and b"READY=1" in manager.recv(4096):
                 return host
             if time.monotonic() > limit:

@@ -75,9 +75,10 @@ class Site:
             self.store(app, "emit", [{"type": f"{name}Job", "payload": {"number": self.events}}
                                      for name in names])
 
-    def plan(self, app: App) -> None:
+    def plan(self, app: App) -> bool:
+        """Returns whether the former program's plan lets the release pass."""
         stage = self.stage("plan")
         for item in self.ask(app, "plan")["changes"]:
-            for way in "start", "reload":
-                stage.add(f"{item['change']} of {item['name']} at a {way}", item[way],
-                          item["message"])
+            stage.add(f"{item['change']} of {item['name']}", item["reload"], item["message"])
+        former = (self.trial.baseline or {}).get(f"{self.step}, plan", stage)
+        return all(verdict not in ("accept", "refuse") for verdict, _ in former.verdicts.values())

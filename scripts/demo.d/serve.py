@@ -116,7 +116,7 @@ def main(options: argparse.Namespace, closed_port: int) -> None:
     signal.signal(signal.SIGHUP, signal.default_int_handler)
     # In its own session, the host gets one signal instead of two on Ctrl-C.
     with log.open("w") as output, subprocess.Popen(
-            [options.program, "run", "--database", options.database,
+            [options.program, "run", "--watch", "--database", options.database,
              "--listen", f"127.0.0.1:{options.port}"],
             cwd=folder, stderr=output, start_new_session=True) as host:
         try:

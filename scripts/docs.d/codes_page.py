@@ -10,7 +10,7 @@ from markup import anchor
 
 SOURCE = "host/front/codes"
 WIDTH = 135
-VERDICTS = " Verdicts: `{}` at a start, `{}` at a reload."
+VERDICT = " Verdict: `{}`."
 
 
 def wrapped(line: str) -> str:
@@ -31,8 +31,8 @@ def explanation(code: code_source.Code) -> Iterator[str]:
     page = code.fields["see"]
     link = page.removeprefix("reference/") if page.startswith("reference/") else f"../{page}"
     yield f"### {code.name}"
-    verdicts = VERDICTS.format(*code.verdicts) if code.verdicts else ""
-    yield wrapped(code.fields["summary"] + verdicts)
+    verdict = VERDICT.format(code.verdict) if code.verdict else ""
+    yield wrapped(code.fields["summary"] + verdict)
     yield from blocks(f"**Cause.** {code.fields['cause']}")
     yield from blocks(f"**Risk.** {code.fields['risk']}")
     yield from blocks(f"**Remedy.** {code.fields['remedy']}")

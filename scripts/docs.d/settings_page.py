@@ -15,7 +15,7 @@ STRING = r'"(?:[^"\\]|\\.)*"'
 SECTIONS = {
     "Database": ("database partitions prepare notify notify_url installation schema",
                  "[the database](configuration.md#database)"),
-    "Host": ("workers batch poll reload deploy lease stop_timeout log clock_offset",
+    "Host": ("application workers batch poll reload deploy lease stop_timeout log clock_offset",
              "[the host](configuration.md#host) and [batch size](configuration.md#batch-size)"),
     "Scripts": ("scripts strict limits jit grants modules test",
                 "[scripts](configuration.md#scripts) and the [sandbox](sandbox.md)"),

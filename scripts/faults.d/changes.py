@@ -53,9 +53,9 @@ class Campaign:
         self.hosts = [Member(program, folder / "first", database),
                       Member(program, folder / "second", database, 1 + (database.name != "sqlite"))]
         self.operator = Folder(program, folder / "operator", database)
-        # A host without the application's consumers, so that its run deploys nothing.
-        self.janitor = Folder(program, folder / "janitor", database,
-                              more=f"capture = {{ max_rows = {RETAINED} }},")
+        # Another application in the same schema, so that its run only deletes history.
+        self.janitor = Folder(program, folder / "janitor", database, more=(
+            f'application = "janitor", capture = {{ max_rows = {RETAINED} }},'))
         (self.janitor.folder / "handlers/idle.lua").write_text(
             'return require("moontide").listener "idle" { start = "now", on = { No = print } }')
         self.writer = Writer(self.janitor)
@@ -67,31 +67,9 @@ class Campaign:
 
     # --- judging ---------------------------------------------------------------------
 
-    def admit_adopted(self, host: Member) -> None:
-        """Older scripts may apply their own types, and must skip none of the newest scripts."""
-        for kind, version in host.release.items():
-            newest = self.release[kind]
-            fits = version.structure == newest.structure or self.has_other_types(host, kind)
-            if version != newest and fits and host.has_adopted(version.name):
-                types = tuple(sorted({*version.types, *newest.types}))
-                self.histories[kind].admit(dataclasses.replace(version, types=types),
-                                           self.writer.begun)
-
-    def has_other_types(self, host: Member, kind: Kind) -> bool:
-        """Whether it may continue a saga or listener although the types have changed."""
-        version, newest = host.release[kind], self.release[kind]
-        return not kind.rebuilds and version.types != newest.types and version.key == newest.key
-
-    def snapshot(self) -> set[tuple[Any, ...]]:
-        return self.store.snapshot({version.name for host in self.hosts
-                                    for kind, version in host.release.items()
-                                    if self.has_other_types(host, kind)})
-
     def check(self, kind: Kind, through: int) -> None:
         version, history = self.release[kind], self.histories[kind]
         tables = kind.read(self.store.query, version)
-        for host in self.hosts:
-            self.admit_adopted(host)
         for table, rows in tables.items():
             for fault in history.faults(rows, version.key, through):
                 raise Wrong(f"{table}: {fault}")
@@ -106,6 +84,8 @@ class Campaign:
                     " WHERE state <> 'RUNNING' AND consumer_name NOT LIKE '%@shadow'"):
             if rows := self.store.query(sql):
                 raise Wrong(f"{sql}: {rows[0]}")
+        if rows := self.store.stragglers():
+            raise Wrong(f"a worker does not run the current release: {rows[0]}")
 
     def judge(self) -> None:
         """Waits until every consumer has applied events that were appended after this call."""
@@ -133,7 +113,7 @@ class Campaign:
     def attempt(self, what: str, folder: Folder, action: Callable[[], int],
                 refuse: bool | None) -> bool:
         """Returns whether the action succeeded. `refuse` is None if it may do either."""
-        before = self.snapshot() if refuse is not False else set()
+        before = self.store.snapshot() if refuse is not False else set()
         status = action()
         self.note(f"  {folder.folder.name}: {what}: exit status {status}")
         if status not in (0, *REFUSED) or refuse == (status == 0):
@@ -145,7 +125,7 @@ class Campaign:
         return status == 0
 
     def expect_snapshot(self, before: set[tuple[Any, ...]], what: str) -> None:
-        after = self.snapshot()
+        after = self.store.snapshot()
         if after != before:
             raise Wrong(f"{what} changed {before - after} to {after - before}")
 
@@ -153,62 +133,77 @@ class Campaign:
 
     def command(self, kind: Kind, version: Version, *options: str, refuse: bool | None = False,
                 interrupt: bool = False) -> bool:
-        """Runs `rebuild` with that version of the script."""
-        words = ("rebuild", version.name, *options)
-        self.operator.save({**self.release, kind: version})
+        """Runs `rebuild`, which deploys that version. The caller updates the history."""
+        ways = {"--side-by-side", "--key", "--cancel", "--rollback", "--finish"} & set(options)
+        words = ("rebuild", version.name, *options, *["--in-place"] * (not ways))
+        release = {**self.release, kind: version}
+        self.operator.save(release)
         if interrupt and refuse is False and self.chance.random() < 0.3:
             process = self.operator.start(*words)
             time.sleep(self.chance.uniform(0.005, 0.08))
             self.counts["killed commands"] += kill(process)
+        if done := self.operate(*words, refuse=refuse):
+            self.release = release
+        return done
+
+    def operate(self, *words: str, refuse: bool | None = False) -> bool:
         return self.attempt(" ".join(words), self.operator, lambda: self.operator.call(*words),
                             refuse)
 
     def deploy(self, host: Member, release: Release, how: str = "",
                refuse: bool | None = False) -> bool:
+        """Gives the host those files. After a refusal, it gets working ones again."""
         how = how or self.chance.choice(["reload", "reload", "restart", "kill"])
         restarts = how in ("restart", "kill")
         if restarts:
             host.stop(how == "kill")
             self.counts["kills"] += how == "kill"
         host.save(release)
-        if not self.attempt(how, host, host.launch if restarts else lambda: host.call(*how.split()),
-                            refuse):
-            if restarts:
-                self.load(host, self.release, host.launch)
-            host.save(host.release)
-            return False
-        self.loaded(host, release)
-        return True
+        action = (lambda: self.launch(host)) if restarts else lambda: host.call(*how.split())
+        if self.attempt(how, host, action, refuse):
+            host.release = release
+            self.deployed(release)
+            return True
+        if restarts:
+            host.release = self.release
+        host.save(host.release)
+        if restarts:
+            self.attempt("start", host, host.launch, False)
+        return False
 
-    def load(self, host: Member, release: Release, action: Callable[[], int]) -> None:
-        host.save(release)
-        self.attempt("start", host, action, False)
-        self.loaded(host, release)
+    def launch(self, host: Member) -> int:
+        """Stops a host whose files were refused, because it tries again, and may succeed."""
+        before = self.store.current("id")
+        if (status := host.launch()) not in REFUSED:
+            return status
+        self.counts["refused starts"] += 1
+        host.stop(False)
+        return status if self.store.current("id") == before else host.launch()
 
-    def loaded(self, host: Member, release: Release) -> None:
-        """From now on, only these scripts may apply new events."""
-        for member in self.hosts:
-            self.admit_adopted(member)
+    def deployed(self, release: Release) -> None:
+        """From now on, only this release may apply new events, on any host."""
         for kind, version in release.items():
-            self.histories[kind].admit(version)
-            if kind.owned:
+            if version != self.release[kind]:
+                if not kind.fenced:
+                    wait_until(lambda: not self.store.stragglers(), "all workers have switched")
+                self.histories[kind].admit(version)
                 self.histories[kind].hand_over(version, self.writer.begun)
-        if host.release != release:
-            host.loaded_at = host.process.path.stat().st_size
-        self.release = host.release = release
+        self.release = release
 
-    def deploy_edit(self, kind: Kind, version: Version, how: str = "",
+    def deploy_edit(self, kind: Kind, version: Version, *options: str,
                     refuse: bool | None = False) -> bool:
-        """Deploys to one host. A later step upgrades the other."""
-        return self.deploy(self.chance.choice(self.hosts), {**self.release, kind: version}, how,
-                           refuse)
+        """Deploys from one host or from the operator's folder. The hosts' other files stay."""
+        release = {**self.release, kind: version}
+        if self.chance.random() < 0.75:
+            return self.deploy(self.chance.choice(self.hosts), release,
+                               " ".join(["reload", *options]) if options else "", refuse)
+        self.operator.save(release)
+        if done := self.operate("deploy", *options, refuse=refuse):
+            self.deployed(release)
+        return done
 
     def outdated(self) -> list[Member]:
         return [host for host in self.hosts if host.release != self.release]
-
-    def align(self) -> None:
-        if self.upgrade():
-            self.judge()
 
     def disturb(self) -> None:
         """May kill while the work that a step has started is still running."""
@@ -305,12 +300,12 @@ class Campaign:
     def edit_unannounced(self) -> bool:
         kind = self.draw(lambda kind: kind.rebuilds)
         version = self.edited(kind, "types", "key", "fields", "column", on_change=None)
-        self.deploy_edit(kind, version, "reload", refuse=True)
+        self.deploy_edit(kind, version, refuse=True)
         return True
 
     def edit_and_accept(self) -> bool:
         kind = self.draw(lambda kind: kind.rebuilds)
-        self.deploy_edit(kind, self.edited(kind, "types", on_change=None), "reload --accept")
+        self.deploy_edit(kind, self.edited(kind, "types", on_change=None), "--accept")
         self.disturb()
         return True
 
@@ -326,7 +321,6 @@ class Campaign:
         self.rebuilt(kind, version)
         if self.chance.random() < 0.3:
             self.kill_workers()
-        self.deploy_edit(kind, version)
         if self.chance.random() < 0.3:
             self.command(kind, version, "--force", *["--restart"] * self.chance.randrange(2))
         self.disturb()
@@ -342,18 +336,15 @@ class Campaign:
         return True
 
     def edit_side_by_side(self) -> bool:
-        self.align()
         kind = self.draw(lambda kind: kind.rebuilds)
         old, on_change = self.release[kind], self.chance.choice([None, "side-by-side"])
         new = self.edited(kind, "types", "key", "fields", "column", "revision",
                           on_change=on_change)
         refuse = self.refusal(kind, new)
-        if not on_change and not self.command(kind, new, "--side-by-side", refuse=refuse,
-                                              interrupt=True):
-            return True
-        if self.deploy_edit(kind, new, refuse=refuse if on_change else False):
+        if (self.deploy_edit(kind, new, refuse=refuse) if on_change
+                else self.command(kind, new, "--side-by-side", refuse=refuse, interrupt=True)):
             self.switched(kind, old, new, History(new))
-            before = self.snapshot()
+            before = self.store.snapshot()
             self.command(kind, new, "--side-by-side")
             self.expect_snapshot(before, "repeating --side-by-side")
         return True
@@ -365,7 +356,8 @@ class Campaign:
         version = self.edited(kind, "name", renamed_from=(*old.renamed_from, old.name))
         if kind.rebuilds and kind.table(version) == kind.table(old) and self.chance.random() < 0.3:
             self.deploy_edit(kind, dataclasses.replace(version, renamed_from=()), refuse=True)
-        self.deploy_edit(kind, version, refuse=kind in self.kept)
+        self.deploy_edit(kind, version, refuse=False)
+        self.kept.pop(kind, None)
         self.disturb()
         return True
 
@@ -392,15 +384,14 @@ class Campaign:
 
     def rebuild_reader(self) -> bool:
         """Rebuilds the reader that retracts states, while its topic is being compacted."""
-        words = self.chance.choice(["--restart", f"--key {self.chance.randrange(7)}"]).split()
+        words = self.chance.choice(["--restart --in-place",
+                                    f"--key {self.chance.randrange(7)}"]).split()
         self.operator.save(self.release)
-        self.attempt(f"rebuild buckets {' '.join(words)}", self.operator,
-                     lambda: self.operator.call("rebuild", "buckets", *words), False)
+        self.operate("rebuild", "buckets", *words)
         self.disturb()
         return True
 
     def rebuild_side_by_side(self) -> bool:
-        self.align()
         kind = self.draw(lambda kind: kind.rebuilds)
         version = self.release[kind]
         if self.command(kind, version, "--side-by-side", "--restart",
@@ -409,14 +400,18 @@ class Campaign:
         return True
 
     def cancel(self) -> bool:
-        """No host gets the new scripts, so the old version must run before and after."""
+        """The new version fails on some old events, so the tables never switch."""
         kind = self.draw(lambda kind: kind.rebuilds)
-        version = self.edited(kind, "types", "key", "fields", "column", on_change=None)
+        former = self.release
+        version = self.edited(kind, "types", "key", "fields", "column", on_change=None,
+                              fails_on=range(HISTORY - len(TYPES), HISTORY))
         if self.command(kind, version, "--side-by-side", refuse=self.refusal(kind, version)):
             self.kept.pop(kind, None)
             self.disturb()
             self.command(kind, version, refuse=True)
             self.command(kind, version, "--cancel")
+            self.operate("rollback")
+            self.release = former
         return True
 
     def roll_back(self) -> bool:
@@ -425,13 +420,12 @@ class Campaign:
         if kind not in self.kept:
             self.command(kind, old, "--rollback", refuse=True)
             return True
-        self.align()
         version, history = self.kept[kind]
+        options = ["--deploy"] * (self.store.current("origin") == "rollback")
         # With equal structures, the command may not recognize the scripts as the previous ones.
-        if self.command(kind, version, "--rollback",
+        if self.command(kind, version, "--rollback", *options,
                         refuse=None if version.structure == old.structure else False):
             self.counts["rollbacks"] += 1
-            self.deploy_edit(kind, version)
             self.switched(kind, old, version, history)
         return True
 
@@ -445,7 +439,7 @@ class Campaign:
         return True
 
     def go_back(self) -> bool:
-        """Returns to the outdated host's scripts. After most edits, that could be refused or halt,
+        """Returns to an outdated host's files. After most edits, that would be refused,
         so it may first deploy an edit that allows it."""
         def is_blocked(kind: Kind, old: Version) -> bool:
             new = self.release[kind]
@@ -455,13 +449,13 @@ class Campaign:
 
         while not (hosts := [host for host in self.outdated()
                              if not any(is_blocked(*pair) for pair in host.release.items())]):
-            self.align()
+            self.upgrade()
             self.chance.choice([self.edit_code, self.edit_listener])()
             self.judge()
         host = hosts[0]
         host.stop(self.chance.random() < 0.5)
         self.attempt("start", host, host.launch, False)
-        # A start alone displaces no later release that is alive.
+        # A start deploys earlier files only if no host has the current ones.
         return self.deploy(host, host.release, "reload --accept")
 
     def upgrade(self) -> bool:

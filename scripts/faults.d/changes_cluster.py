@@ -29,6 +29,7 @@ CHUNK, PAUSE = 5, 0.1  # events of one append, and seconds between appends
 # After this many events of a step, the pause is longer. Otherwise a slow machine would get a longer
 # history, and so ever slower rebuilds.
 PER_STEP, LONG_PAUSE = 40, 1.0
+DEPLOYMENTS = "MOONTIDE_RELEASES WHERE application <> 'janitor' AND state = 'DEPLOYED'"
 COLUMNS = {
     "sqlite": "SELECT m.name, c.name, c.type FROM sqlite_master AS m,"
               " pragma_table_info(m.name) AS c WHERE m.type = 'table'",
@@ -64,18 +65,28 @@ class Store:
     def columns(self) -> list[tuple[Any, ...]]:
         return self.query(COLUMNS[self.database.name])
 
-    def snapshot(self, mixed: set[str]) -> set[tuple[Any, ...]]:
-        """Everything that a refusal must leave alone, except the rows, which the fold judges.
-        Only the first half of an owner counts, because a host may adopt other code at any time.
-        For the `mixed` consumers it may adopt other types too, so only their key's part counts."""
-        owners = self.query("SELECT v.id, consumer_name, v.version FROM SCRIPT_VERSIONS v"
-                            " LEFT JOIN CONSUMERS c ON c.id = v.id WHERE outcome = 'OWNER'")
+    def snapshot(self) -> set[tuple[Any, ...]]:
+        """Everything that a refusal must leave alone, except the rows, which the fold judges."""
         return {*self.columns(),
                 *self.query("SELECT consumer_name, state, halt_reason, epoch,"
                             " sources_digest, key_digest, shape_digest, code_digest,"
                             " other_code_at FROM CONSUMERS"),
-                *((row, version[:5 if name in mixed else 12]) for row, name, version in owners),
+                *self.query(f"SELECT deployment_no, id, digest FROM {DEPLOYMENTS}"),
+                *self.query("SELECT name, state_key, value FROM MOONTIDE_STATE"
+                            " WHERE kind = 'manifest'"),
                 *self.query("SELECT * FROM MOONTIDE_REBUILDS")}
+
+    def current(self, column: str) -> Any:
+        """A column of the current release."""
+        return self.query(f"SELECT {column} FROM {DEPLOYMENTS} ORDER BY deployment_no DESC")[0][0]
+
+    def stragglers(self) -> list[tuple[Any, ...]]:
+        """The workers that do not run the current release."""
+        return self.query(
+            "SELECT w.instance_id, deployment_no, standby FROM MOONTIDE_WORKERS AS w"
+            " JOIN PARTITION_INSTANCES AS i ON i.instance_id = w.instance_id"
+            " WHERE w.application <> 'janitor' AND (standby IS NOT NULL"
+            f" OR deployment_no <> (SELECT max(deployment_no) FROM {DEPLOYMENTS}))")
 
     def close(self) -> None:
         if self.session:
@@ -116,21 +127,24 @@ class Member(Folder):
     """A host that runs."""
 
     process: Process
-    release: Release  # the scripts that it has loaded
-    loaded_at = 0  # size of its log when it loaded them
-
-    def log(self, since: int) -> str:
-        with open(self.process.path, "rb") as log:
-            log.seek(since)
-            return log.read().decode("utf-8", "replace")
+    release: Release  # its files
 
     def launch(self) -> int:
-        """Returns 0 once the host runs, or its exit status."""
+        """Returns 0 once the host is ready, 3 if it runs although its files were refused,
+        or its exit status as a negative number."""
         ready = Readiness()
         self.process = self.start("run", quiet=False, readiness=ready)
-        wait_until(lambda: ready or self.process.poll() is not None, f"{self.folder} has started")
-        self.said = self.log(self.process.begin)
-        return self.process.poll() or 0
+        wait_until(lambda: ready or self.is_refused() or self.process.poll() is not None,
+                   f"{self.folder} has started")
+        refused = self.is_refused()
+        status: int | None = self.process.poll()
+        return 3 * refused if status is None else -abs(status or 1)
+
+    def is_refused(self) -> bool:
+        with open(self.process.path, "rb") as log:
+            log.seek(self.process.begin)
+            self.said = log.read().decode("utf-8", "replace")
+        return "this host's files were refused" in self.said
 
     def stop(self, killed: bool) -> None:
         if not (kill(self.process) if killed else end_well(self.process) == 0):
@@ -143,11 +157,6 @@ class Member(Folder):
         for pid in workers:
             Tracked(pid).signal(signal.SIGKILL)
         wait_until(lambda: workers.isdisjoint(host.children()), "the workers are gone")
-
-    def has_adopted(self, name: str) -> bool:
-        """Whether it has continued with its older code, because no host ran the newest."""
-        return any("with this host's code" in line and line.endswith(f" consumer={name}")
-                   for line in self.log(self.loaded_at).splitlines())
 
 
 class Writer(threading.Thread):

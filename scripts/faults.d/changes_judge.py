@@ -44,6 +44,7 @@ class Version:
     revision: int = 1
     on_change: str | None = None
     renamed_from: tuple[str, ...] = ()
+    fails_on: range = range(0)  # the numbers of events
 
     @property
     def structure(self) -> tuple[object, ...]:

@@ -22,8 +22,13 @@ PRELUDE = """local moontide = require "moontide"
 local t = moontide.types
 local VERSION = {number}
 {key}
+local function number(event)
+  local n = event.payload.n
+  assert(n < {fails.start} or n >= {fails.stop}, "this version fails")
+  return n
+end
 local function record(state, event)
-  state.seen = (state.seen or "") .. event.payload.n .. ":" .. VERSION .. " "
+  state.seen = (state.seen or "") .. number(event) .. ":" .. VERSION .. " "
 end
 """
 # A reader whose key changes with each event. It notes a retraction of any state but the one that it
@@ -66,7 +71,7 @@ class Kind:
     edits: tuple[str, ...] = ("code", "types")  # see Campaign.edited
     rebuilds = False  # a projection: it has a fingerprint and can be rebuilt, also side by side
     keyed = False  # it can be rebuilt by key
-    owned = True  # only the scripts that were deployed last may run it
+    fenced = True  # the former release commits nothing after the switch
     lag = 0  # the most later events that an event may wait for
     source = "event-store"
     types: tuple[str, ...] = TYPES[:2]  # of the first version
@@ -86,7 +91,7 @@ class Kind:
     def files(self, version: Version) -> dict[str, str]:
         key = ('local key = moontide.by_first "team"' if version.key == "opener"
                else f"local function key(event) return event.payload.{version.key} end")
-        prelude = PRELUDE.format(number=version.number, key=key)
+        prelude = PRELUDE.format(number=version.number, key=key, fails=version.fails_on)
         return {f"handlers/{self.name}.lua": prelude + self.declaration(version)}
 
     def table(self, _version: Version) -> str:
@@ -107,7 +112,7 @@ class Kind:
     def options(self, version: Version) -> str:
         options: dict[str, object] = {"source": self.source}
         if self.rebuilds:
-            options.update(revision=version.revision, on_change=version.on_change,
+            options.update(revision=version.revision, on_change=version.on_change or "continue",
                            renamed_from=version.renamed_from)
         return ", ".join([*(f"{name} = {lua(value)}" for name, value in options.items() if value),
                           "on = { %s }" % ", ".join(f"{name} = apply" for name in version.types)])
@@ -206,7 +211,7 @@ class Listener(Kind):
         return f"""local function apply(event, ctx)
   ctx:execute("INSERT INTO {self.name} (k, version, {', '.join(columns)}) "
     .. "VALUES (?, ?{', ?' * len(columns)})", {key}, VERSION
-    {', event.payload.n' * len(columns)})
+    {', number(event)' * len(columns)})
   {self.effect}
 end
 return moontide.{self.head.format(version.name, self.name)}
@@ -255,10 +260,10 @@ return m.event_type "Typed" { store = "typed",
 
 
 class Deferred(Listener):
-    """Runs a job for each typed event of Relay. Any host may run a job."""
+    """Runs a job for each typed event of Relay."""
 
     edits = ("code", "name")
-    owned = False
+    fenced = False
     types = TYPES
     head = 'listener "{}" {{ delivery = "deferred", ordered = true,'
 

@@ -121,7 +121,7 @@ class Campaign(hosts.Campaign):
 
     def rebuild_a_reader(self):
         moves = self.watch.moves
-        if not self.verb("rebuild", "rebuilt", "--restart"):
+        if not self.verb("rebuild", "rebuilt", "--restart", "--in-place"):
             return False
         comes_true(lambda: self.watch.moves > moves + 1, 5)
         self.hits["compaction beside a rebuild"] += self.watch.moves > moves

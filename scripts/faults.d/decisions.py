@@ -80,7 +80,9 @@ class Campaign:
     def __init__(self, program: pathlib.Path, folder: pathlib.Path, database: Any) -> None:
         def host(name: str, scripts: bool) -> Any:
             (folder / name).mkdir(parents=True)
-            (folder / name / "moontide.conf.lua").write_text("return {}\n", encoding="utf-8")
+            # Without a name of its own, the importer would use the tags of the current release.
+            (folder / name / "moontide.conf.lua").write_text(
+                "return {}" if scripts else 'return { application = "importer" }', encoding="utf-8")
             if scripts:
                 (folder / name / "handlers").mkdir()
                 shutil.copy(HERE / "decisions.lua", folder / name / "handlers")

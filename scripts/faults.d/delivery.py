@@ -9,6 +9,7 @@ right to."""
 
 import collections
 import json
+import os
 import re
 import shutil
 import signal
@@ -39,6 +40,8 @@ PERMITTED = {0, 3}  # exit codes of verbs: done, refused
 # ... where one at a time writes, and a slow machine lets some wait long
 PERMITTED_ON_FILE = PERMITTED | {BUSY}
 
+MENDED = {**os.environ, "MENDED": "1"}  # the environment in which no handler fails
+
 # Connections of dead clients: their transactions may still end either way.
 OTHERS = {
     "postgres": "SELECT count(*) FROM pg_stat_activity WHERE datname ="
@@ -57,7 +60,8 @@ class Verb:
         self.before = time.monotonic()
         with open(self.out, "wb") as out, open(host.folder / "verb.log", "ab") as log:
             self.process = subprocess.Popen(
-                host.command(words[0], "--json", *words[1:]), stdout=out, stderr=log)
+                host.command(words[0], "--json", *words[1:]), stdout=out, stderr=log,
+                env=host.environment)
 
     @property
     def title(self):
@@ -76,7 +80,7 @@ class Campaign:
     def __init__(self, program, folder, database, chance):
         self.chance, self.folder = chance, folder
         self.host = Host(program, self.application("failing"), database)
-        self.mended = Host(program, self.application("mended", mended=True), database)
+        self.mended = Host(program, self.application("mended"), database, None, MENDED)
         self.stream = Stream(folder, chance)
         self.judge = Judge(self.stream)
         self.numbers = {}
@@ -88,14 +92,12 @@ class Campaign:
         self.killed = 0.0  # when a host was
         self.steps = 0
 
-    def application(self, name, mended=False, passed=None):
+    def application(self, name, passed=None):
         folder = self.folder / name
         shutil.copytree(APPLICATION, folder, dirs_exist_ok=True)
         WITNESSES.install(folder)
         path = folder / "handlers/delivery.lua"
         text = path.read_text(encoding="utf-8")
-        if mended:
-            text = text.replace("MENDED = false", "MENDED = true")
         for consumer, numbers in (passed or {}).items():
             text = text.replace(f"{consumer} = {{}}", f"{consumer} = {{ "
                                 + "".join(f"[{n}] = true, " for n in sorted(numbers)) + "}")
@@ -119,15 +121,13 @@ class Campaign:
 
     def rebuild(self, name=None):
         name = name or self.chance.choice(CONSUMERS)
-        return Verb(self.host, ["rebuild", name, *(["--restart"] * self.chance.randint(0, 1))],
+        return Verb(self.host, ["rebuild", name, "--in-place",
+                                *(["--restart"] * self.chance.randint(0, 1))],
                     name)
 
     def rebuild_key(self):
         key = f"K-{self.chance.randrange(KEYS)}"
         self.judge.mended_keys.add(key)
-        for message in self.stream.messages:
-            if message.key == key:
-                self.judge.deleted["states"].discard(message.n)
         return Verb(self.mended, ["rebuild", "states", "--key", key], "states")
 
     def past(self, name):
@@ -423,7 +423,7 @@ class Campaign:
 
     def serial(self, database, passed):
         """The same messages by one host without a failure."""
-        host = Host(self.host.program, self.application("serial", True, passed), database)
+        host = Host(self.host.program, self.application("serial", passed), database, None, MENDED)
         for path in sorted(self.folder.glob("from-*.ndjson"),
                            key=lambda path: int(path.stem.split("-")[1])):
             host.run("append", path)

@@ -149,11 +149,8 @@ class Judge:
         self.spent = 0
         for name in CONSUMERS:
             epoch = look.states[name][2]
-            if epoch != self.epochs[name]:  # a rebuild meets them all again
+            if epoch != self.epochs[name]:  # a rebuild keeps only the operator's skips
                 self.epochs[name] = epoch
-                self.named[name].clear()
-                self.deleted[name].clear()
-                self.past.discard(name)
                 if name == "states":
                     self.mended_keys.clear()
             for key, all_of_key in by_key.items():

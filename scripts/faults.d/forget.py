@@ -224,21 +224,6 @@ class Campaign:
         return {subject: {name for name, rows in dump.items() if marker(subject) in rows}
                 for subject in self.reports}
 
-    def roll_back(self, rule: Rule) -> None:
-        """The kept tables become live again, with the data that they hold."""
-        kept = {name for tables in self.holders().values() for name in tables if "__" in name}
-        kept |= {name for name, rows in self.dump().items() if "__" in name and "***" in rows}
-        rule("kept tables hold a marker or its redaction", len(kept) == len(REBUILT),
-             " ".join(sorted(kept)))
-        for option, wanted in (("--rollback --force", ["KEPT"] * len(REBUILT)), ("--finish", [])):
-            for name in REBUILT:
-                self.call("rebuild", name, *option.split())
-            wait_until(functools.partial(self.reaches, wanted), f"rebuild {option} ends")
-
-    def reaches(self, phases: list[str]) -> bool:
-        self.drain()
-        return phases == [row[0] for row in self.host.query("SELECT phase FROM MOONTIDE_REBUILDS")]
-
     def judge_copies(self, rule: Rule) -> None:
         holders = self.holders()
         (self.host.folder / "reports.json").write_text(json.dumps(self.reports, indent=2))
@@ -254,9 +239,10 @@ class Campaign:
              ", ".join(sorted(places)))
         unused = [table for table in USED if not self.host.query(f"SELECT 1 FROM {table} LIMIT 1")]
         rule("the features left rows in their tables", not unused, " ".join(unused))
-        self.roll_back(rule)
         self.call("forget", "--resume")
         self.drain()
+        kept = [name for name in self.dump() if "__" in name]
+        rule("the erasures have dropped the kept tables", not kept, " ".join(kept))
         waiting = {"outbox", "moontide_outbox_delays", "saga_instances", "saga_deadlines",
                    "moontide_saga_associations"}
         wrong = {subject: tables for number, (subject, tables) in enumerate(self.holders().items())

@@ -114,7 +114,7 @@ class Member:
 
     def start(self):
         self.readiness = Readiness()
-        self.process = self.host.start("run", quiet=False, readiness=self.readiness)
+        self.process = self.host.start("run", "--watch", quiet=False, readiness=self.readiness)
         self.kills = 0
 
     def has_logged(self, text: str) -> bool:
@@ -292,8 +292,7 @@ class Campaign:
         return True
 
     def reload(self):
-        """Deploys to all hosts in turn, because only hosts with the newest scripts share a
-        consumer."""
+        """Saves new scripts on each host in turn."""
         for member in self.chance.sample(self.members, len(self.members)):
             member.save()
             if self.chance.random() < 0.5 and member.runs:

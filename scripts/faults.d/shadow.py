@@ -12,7 +12,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from campaigns import Host, end_well, kill
+from campaigns import Host, Readiness, end_well, kill
 from databases import DEADLINE, comes_true, lease_duration, wait_until
 from processes import Tracked
 from witnesses import Witnesses
@@ -72,13 +72,18 @@ class Campaign:
         self.books: list[tuple[int, ...]] = []
         self.kills: collections.Counter[str] = collections.Counter()
         self.versions = [0]
-        self.deploy(0)
-        self.deploy(1)
+        self.save(0)
+        self.save(1)
         self.append(HISTORY)
         self.host.run("run", "--until-idle")
-        self.running = [host.start("run") for host in hosts]
+        self.ready: dict[int, Readiness] = {}
+        self.running = [self.start(which) for which in range(len(hosts))]
 
-    def deploy(self, which: int) -> None:
+    def start(self, which: int) -> Any:
+        self.ready[which] = Readiness()
+        return self.hosts[which].start("run", readiness=self.ready[which])
+
+    def save(self, which: int) -> None:
         # The writer loads the scripts at any moment, so it must not see half a file.
         version = str(self.versions[-1])
         tables = self.hosts[which].folder / f"books_{version}.sql"
@@ -130,10 +135,7 @@ class Campaign:
         self.kills[self.phase() if all(killed) else "exited"] += 1
         self.kills[f"books {self.phase('books')}"] += 1
         for one in which:
-            self.running[one] = self.hosts[one].start("run")
-
-    def reload(self, which: int) -> None:
-        Tracked(self.running[which].pid).tell(signal.SIGHUP)
+            self.running[one] = self.start(one)
 
     def kill_in_rename(self) -> None:
         """An open transaction makes the rename wait."""
@@ -148,19 +150,19 @@ class Campaign:
         holder.close()
 
     def change(self, number: int) -> None:
-        """In odd rounds, the second host keeps the old scripts until after the switch."""
+        """In odd rounds, the second host has only the old files, and is not restarted."""
+        # A start that ends after the deployment could roll it back.
+        wait_until(lambda: all(self.ready.values()), "the hosts are ready")
         self.slows_at = self.sent + PER_ROUND
         rollback = number % 3 == 0
         self.versions.append(self.versions[-2] if rollback else number % 100)
-        self.deploy(0)
-        if rollback:
-            self.host.run("rebuild", "sums", "--rollback")
-            self.host.run("rebuild", "books", "--rollback")
-        self.reload(0)
+        self.save(0)
+        if rollback:  # a reload would refuse an earlier release
+            self.host.run("deploy")
+        Tracked(self.running[0].pid).tell(signal.SIGHUP)
         wait_until(lambda: self.phase() == "BUILDING" or self.has_switched(), "a rebuild starts")
         if number % 2 == 0:
-            self.deploy(1)
-            self.reload(1)
+            self.save(1)
         time.sleep(self.chance.uniform(0, 0.15))
         self.kill(0)
         if number % 4 == 2 and self.host.database.name != "sqlite":
@@ -171,8 +173,6 @@ class Campaign:
         wait_until(lambda: self.samples[-1][1] == self.versions[-1], "the reader sees the switch")
         wait_until(lambda: self.books[-1][1] == self.versions[-1] and self.phase("books") == "KEPT",
                    "the SQL projection has switched")
-        self.deploy(1)
-        self.reload(1)
 
     def has_killed_enough(self) -> bool:
         return all(self.kills[phase] for phase in ("BUILDING", "SYNCING", "books BUILDING"))

@@ -10,7 +10,7 @@
                               instead, as it does by itself after an error
   --at REGEX                  the statement (default: COMMIT)
   --like TEXT                 only at the end of a transaction that wrote just
-                              this: an "ends" of a trace
+                              this: an "ends" of a trace, or * for any write
   --nth N                     the how many-th of them (default: the first)
   --random SEED --every N     cuts at random, after N pieces on average
   --count CHARACTER           counts only this byte as `received` in the trace
@@ -79,7 +79,8 @@ class Cut:
         """Counts the statement; true when it is the one."""
         if self.done or not self.at.search(text):
             return False
-        if self.like is not None and self.like != written(since):
+        wrote = written(since)
+        if self.like not in (None, wrote) and not (self.like == "*" and wrote):
             return False
         self.left -= 1
         return self.left == 0

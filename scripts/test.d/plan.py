@@ -17,8 +17,9 @@ from outcome import Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
-               "shadow", "changes", "decisions", "forget", "sources", "calls")
-CI_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite", "calls postgres")
+               "shadow", "changes", "decisions", "forget", "sources", "calls", "rollouts")
+CI_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite", "calls postgres",
+             "rollouts postgres")
 MYSQL_SPECS = ("spec/driver/db/mysql_spec.lua", "spec/driver/db/guard_spec.lua",
                "spec/driver/db/mysql_login_spec.lua")
 # The specs, by file, that run the other statements and rules that differ on MySQL 8.

@@ -43,6 +43,7 @@ local function expectations(database)
     publish = { class = "error", error = "nobody", refused = true },
     reply = { class = "error", error = "nobody", refused = true },
     read = { result = { 5, true }, class = "error", error = "nothing", refused = true },
+    state = { result = true, class = "error", error = "nothing", refused = true },
     dispatch = { result = { "name.Claimed", "taken", { name = "ada" } }, class = "error", error = "broken command",
       refused = true },
     http = { result = { 200, { id = 1 }, 503, false }, class = "error", error = "503", refused = true },

@@ -1,5 +1,4 @@
--- The stored digests of functions stay valid. To record digests/VERSION.txt, run this file with that release as
--- MOONTIDE, RECORD_DIGESTS=VERSION and --filter=stores. The file of 0.6.0 has only the entries that it added.
+-- The stored digests of functions stay valid. Each file of digests/ has the values that its release stored.
 --
 -- The projection "values" reads a declaration, a type and standard libraries. If one of them gains a member, hide that
 -- member in lua/moontide/declare_builtins.lua.
@@ -14,8 +13,6 @@ local SCRIPT = process.read_file(FOLDER .. "app.lua")
 local PLACES = {
   fingerprint = { "CONSUMERS", "consumer_name",
     "sources_digest || ',' || key_digest || ',' || shape_digest || ',' || code_digest", "key_digest IS NOT NULL" },
-  owner = { "SCRIPT_VERSIONS", "(SELECT consumer_name FROM CONSUMERS c WHERE c.id = SCRIPT_VERSIONS.id)", "version",
-    "id IN (SELECT id FROM CONSUMERS)" },
   manifest = { "MOONTIDE_STATE", "name || '.' || state_key", "value",
     "kind = 'manifest' AND state_key IN ('version', 'key', 'inputs', 'facts')" },
   tag = { "MOONTIDE_TAG_RULES", "tag_name", "paths", "event_type <> ''" },
@@ -23,7 +20,7 @@ local PLACES = {
 
 local ADDED_IN_6 = {
   manifest = { "MOONTIDE_STATE", "name || '.' || state_key", "value",
-    "kind = 'manifest' AND state_key IN ('key-core', 'scope')" },
+    "kind = 'manifest' AND state_key = 'scope'" },
 }
 
 describe("a program whose functions read the whole module", function()
@@ -35,6 +32,8 @@ describe("a program whose functions read the whole module", function()
       occurred_at = "2020-01-01T12:00:00Z" } }
   end
   local function recorded(version) return process.read_file(FOLDER .. version .. ".txt") end
+  -- Since 0.8.0, a fingerprint has another digest of the code. stored_data_spec.lua continues with the former one.
+  local function without_code(text) return (text:gsub(",1%.[%w_-]+", "")) end
   local function line_of(text, start) return assert(text:match(start .. " [^\n]+")) end
 
   local function stored(places)
@@ -60,10 +59,16 @@ describe("a program whose functions read the whole module", function()
     end
   end
 
+  local function forget_releases()
+    app.db:execute "DELETE FROM MOONTIDE_RELEASES"
+    app.db:execute "DELETE FROM MOONTIDE_STATE WHERE state_key LIKE 'declared by%'"
+  end
+
   local function restore_version_4()
-    app.db:execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'release' OR state_key IN ('release', 'inputs', 'facts')"
+    forget_releases()
+    app.db:execute "DELETE FROM MOONTIDE_STATE WHERE state_key IN ('inputs', 'facts')"
     restore(recorded "0.4.0")
-    assert.equal(recorded "0.4.0", stored())
+    assert.equal(without_code(recorded "0.4.0"), without_code(stored()))
   end
 
   local function continues()
@@ -83,35 +88,40 @@ describe("a program whose functions read the whole module", function()
 
   for version, places in pairs { ["0.5.0"] = PLACES, ["0.6.0"] = ADDED_IN_6 } do
     it("stores the digests of " .. version, function()
-      if os.getenv "RECORD_DIGESTS" == version then process.write_file(FOLDER .. version .. ".txt", stored(places)) end
-      assert.equal(recorded(version), stored(places))
+      assert.equal(without_code(recorded(version)), without_code(stored(places)))
     end)
   end
 
+  it("stores the code digests of 0.8.0, because others would start rebuilds", function()
+    assert.equal(recorded "0.8.0", stored { fingerprint = PLACES.fingerprint })
+  end)
+
   it("continues with the digests of 0.4.0, and replaces all but those of tags", function()
     restore_version_4()
-    assert.same({}, app:json("plan").changes)
+    assert.is_true(app:json("plan").deployable)
+    run()
     continues()
-    assert.equal(line_of(recorded "0.5.0", "fingerprint days"), line_of(stored(), "fingerprint days"))
+    assert.equal(line_of(recorded "0.8.0", "fingerprint days"), line_of(stored(), "fingerprint days"))
     assert.equal(line_of(recorded "0.4.0", "tag day"), line_of(stored(), "tag day")) -- archives have sealed it
   end)
 
   it("resumes a projection that 0.5.0 has halted because of its earlier digest", function()
+    forget_releases()
     restore(line_of(recorded "0.4.0", "fingerprint days"))
     app.db:execute [[UPDATE CONSUMERS SET state = 'HALTED', halt_reason = 'DECLARATION_CHANGED'
       WHERE consumer_name = 'days']]
     continues()
-    assert.equal(recorded "0.5.0", stored())
+    assert.equal(without_code(recorded "0.5.0"), without_code(stored()))
   end)
 
-  for version, prepare in pairs { ["0.4.0"] = restore_version_4, ["0.5.0"] = function() end } do
+  for version, prepare in pairs { ["0.4.0"] = restore_version_4, ["0.5.0"] = forget_releases } do
     it("notices a changed constant or setting after " .. version, function()
       prepare()
       for _, edit in ipairs { { "Asia/Tokyo", 7 }, { "UTC", 8 } } do
         app:write("handlers/app.lua", (SCRIPT:gsub("UTC", edit[1])))
         app:configure(("app = { rate = %d }"):format(edit[2]))
-        local plan = app:expect(3, "plan").out
-        for _, finding in ipairs { "totals [^\n]*'days'", "key%-code [^\n]*'daily'", "tag %(rebuild" } do
+        local plan = app:ok "plan"
+        for _, finding in ipairs { "'days' [^\n]*its key", "key%-code [^\n]*'daily'", "tag %(rebuild" } do
           assert.matches(finding, plan)
         end
       end

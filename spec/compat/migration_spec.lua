@@ -16,12 +16,20 @@ local VOLATILE = { seconds = true, behind_seconds = true, notes = true, problems
 local CHANGED = {
   "^state .*%.snapshot$", "^state .*%.loaded$", -- the snapshots of earlier releases are ignored
   "^status.*%.owners$", "^status.*%.rate$", -- the workers of a killed host lose their leases
+  "^jobs check.*%.checked$", -- the type of a removed job handler is stored again
 }
 
 -- Objects may gain keys. Everything else must be equal.
 local function compare(old, new, path, differences)
   for _, pattern in ipairs(CHANGED) do
     if path:find(pattern) then return end
+  end
+  if path:find "%.note_codes$" then -- a removed job handler is subscribed again
+    for i = #new, 1, -1 do
+      if new[i] == "status/jobs_removed" then table.remove(new, i) end
+    end
+    -- The events that any removal has passed now get a note, and not only those of a rollback.
+    while #new > #old and new[#new] == "plan/unhandled" do table.remove(new) end
   end
   local tables = type(old) == "table" and type(new) == "table"
   if not tables and old == new then return end
@@ -35,6 +43,13 @@ end
 
 local function assert_same_answers(app)
   local differences = {}
+  -- A deployment would also change the listings.
+  if scenario.has_units(app.db, app.version) then
+    scenario.configure(app, 60)
+    local configuration = app:read "moontide.conf.lua"
+    app:write("moontide.conf.lua", (configuration:gsub("schema = {", "%0 create = false,")))
+    app.db:client(app:fails(3, "deploy"):match "ALTER TABLE.*;")
+  end
   for line in io.lines(scenario.fixture(app.version, app.db.name .. ".ndjson")) do
     local old = json.decode(line)
     scenario.configure(app, 60)
@@ -119,6 +134,7 @@ scenario.each(function(database)
           assert.matches("schema upgrade", app:fails(3, subcommand))
         end
         assert.same(before, app.db:shape())
+        if scenario.has_units(database, version) then return end -- see decimal_columns_spec.lua
         assert.matches("migrated the schema", app:moontide("run", "--until-idle").err)
         assert.not_matches("migrat", app:ok("schema", "upgrade"))
       end)

@@ -24,6 +24,7 @@ describe("a program of the last release", function()
       if not current[line] then missing[#missing + 1] = line end
     end
     -- CHANGELOG.md has each of these.
-    assert.same({ "schema.require_safeguards = false" }, missing)
+    assert.same({ 'deploy.abandon_after = "none"', "reload.watch = true", "schema.require_safeguards = false" },
+      missing)
   end)
 end)

@@ -63,13 +63,22 @@ function scenario.load(database, version)
   return app
 end
 
---- The application of a version, with its database after the migration.
+--- Whether the dump has decimal columns that only `deploy --accept` converts.
+---@param database table
+---@param version integer
+---@return boolean
+function scenario.has_units(database, version)
+  return database.name == "sqlite" and version <= 2
+end
+
+--- The application of a version, with its database after the upgrade.
 ---@param database table
 ---@param version integer
 ---@return table app
 function scenario.restore(database, version)
   local app = scenario.load(database, version)
   app:ok("schema", "upgrade")
+  if scenario.has_units(database, version) then app:ok("deploy", "--accept") end
   return app
 end
 
@@ -207,11 +216,12 @@ function scenario.deploy(app, name)
   app:write("handlers/desk.lua", process.read_file(scenario.fixture(6, name .. "/desk.lua")))
 end
 
---- The epoch and digests of each consumer, which stay the same unless it is rebuilt.
+--- The epoch and digests of each consumer, which stay the same unless it is rebuilt. The first deployment replaces the
+--- digest of the code.
 ---@param app table
 ---@return table[]
 function scenario.declarations(app)
-  return app.db:query [[SELECT consumer_name, epoch, sources_digest, key_digest, shape_digest, code_digest,
+  return app.db:query [[SELECT consumer_name, epoch, sources_digest, key_digest, shape_digest,
     other_code_at FROM CONSUMERS ORDER BY consumer_name]]
 end
 

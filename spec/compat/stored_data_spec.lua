@@ -61,11 +61,10 @@ local function describe_version(database, version)
     if version == 1 then app:ok "status" end -- version 2 still has a failed job and a parked message
   end)
 
-  it("halts a projection whose declaration did change" .. slow, function()
-    app:write("handlers/variety.lua", (app:read "handlers/variety.lua":gsub('by "unit"', 'by "n"')))
-    app:moontide("run", "--until-idle")
-    assert.equal("halted\nsamples",
-      app.db:value "SELECT consumer_name FROM CONSUMERS WHERE state = 'HALTED' ORDER BY 1")
+  it("refuses a projection whose declaration did change" .. slow, function()
+    app:write("handlers/variety.lua", (app:read "handlers/variety.lua"
+      :gsub('by "unit"', 'by "n", on_change = "continue"')))
+    assert.matches("projection 'samples' cannot continue", app:fails(3, "run", "--until-idle"))
   end)
 end
 

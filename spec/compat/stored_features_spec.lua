@@ -98,6 +98,7 @@ scenario.each(function(database)
 
     app:ok("job-requests", "delete", "--type", "reminder.Unknown")
     app:ok "status"
+    assert.not_matches("derived by older code", app:ok "status")
     assert.same(declared, scenario.declarations(app))
   end)
 

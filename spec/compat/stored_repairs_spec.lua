@@ -26,7 +26,8 @@ scenario.each(function(database)
   local function manifest()
     local entries = {}
     for _, row in ipairs(app.db:query "SELECT name, state_key, value FROM MOONTIDE_STATE WHERE kind = 'manifest'") do
-      entries[row.name .. "." .. row.state_key] = tostring(row.value):gsub("%+$", "") -- a mark for 0.5.0
+      -- A deployment drops a mark for 0.5.0, and the number of a release.
+      entries[row.name .. "." .. row.state_key] = tostring(row.value):gsub("%+$", ""):gsub('^(%["[^"]*",)"%d"', '%1""')
     end
     return entries
   end
@@ -34,7 +35,10 @@ scenario.each(function(database)
   -- A later version may add entries.
   local function assert_kept(entries)
     local current = manifest()
-    for name, value in pairs(entries) do assert.equal(value, current[name], name) end
+    for name, value in pairs(entries) do
+      -- The migration can only estimate the successes of a step.
+      if not name:find "successes of" then assert.equal(value, current[name], name) end
+    end
   end
 
   local function sent(trip, event_type)
@@ -125,6 +129,7 @@ scenario.each(function(database)
       app:ok("dead-letters", "retry", "--consumer", name)
     end
     app:ok("jobs", "retry", "--listener", "fees")
+    scenario.configure(app, HOUR + 1810) -- the dead letter of `visit` has postponed its deadline
     run(0)
 
     local function each(stream, times)
@@ -143,7 +148,7 @@ scenario.each(function(database)
     assert.equal("T-1|fly\nV-1|book", app.db:value "SELECT saga_id, step_name FROM SAGA_STEPS \z
       WHERE saga_id IN ('T-1', 'V-1') AND state = 'SENT' ORDER BY 1")
     assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
-    assert.equal(0, app:count "MOONTIDE_STATE WHERE kind IN ('passed-type', 'missed-events')")
+    assert.equal(0, app:count [[MOONTIDE_STATE WHERE kind = 'missed-range' AND value LIKE '%"phase":"closed"%']])
   end
 
   it("a database of version 6 continues", function()

@@ -43,7 +43,7 @@ dialect.each(function(database)
       assert.equal("2 4", at "B")
     end)
 
-    it("skips events without a key", function()
+    it("fails for events without a key, and applies the others", function()
       start()
       emit { "", "A", "" }
       rig:run()
@@ -51,7 +51,7 @@ dialect.each(function(database)
       local keys = {}
       for key in pairs(rig.host:read "seen") do keys[#keys + 1] = key end
       assert.same({ "A" }, keys)
-      assert.same({}, rig.host:undelivered())
+      assert.equal(2, #rig.host:undelivered())
     end)
 
     it("can assign a key to such events", function()

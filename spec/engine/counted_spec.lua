@@ -1,7 +1,7 @@
 -- Messages whose attempt was recorded before the checkpoint reached them, because a worker died. Their rows are
 -- beyond the checkpoint.
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local FILES = { ["sql/ledger.sql"] = kit.LEDGER_SQL }
 

@@ -20,7 +20,7 @@ describe("a damaged row", function()
   for _, case in ipairs {
     { UNDELIVERED, "id = 'x'", "an undelivered message's id 'x' is not a UUID" },
     { "CONSUMER_CHECKPOINTS", "partition_no = 99 WHERE partition_no = 3", "the checkpoint rows name partition" },
-    { "CONSUMERS", "id = consumer_name", "has an invalid id" },
+    { "CONSUMERS", "id = consumer_name", "is not a UUID" },
     { "SAGA_DEADLINES", "id = 'x'", "a saga deadline's id 'x' is not a UUID" },
     { "SAGA_DEADLINES", "id = 'x'", "the id of a saga deadline is not a UUID", "deadlines.list" },
     { "SAGA_DEADLINES", "status = 'NEW'", "a saga deadline has the unknown status 'NEW'", "deadlines.list" },

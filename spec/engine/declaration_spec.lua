@@ -1,6 +1,6 @@
 -- The effect of a changed declaration on its consumer, and of a restart without a change. Every start is a separate
 -- process.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -60,6 +60,13 @@ dialect.each(function(database)
 
     local function run()
       return app:ok("run", "--until-idle")
+    end
+
+    -- A rebuild deploys all changes, and so lets the other changed projections halt.
+    local function deploy_halting()
+      assert.matches("cannot continue", app:fails(3, "run", "--until-idle"))
+      app:ok("rebuild", "others", "--in-place")
+      return app:fails(1, "run", "--until-idle")
     end
 
     local function status(name)
@@ -145,18 +152,18 @@ dialect.each(function(database)
     end)
 
     for _, part in ipairs(PARTS) do
-      it("that changes in its " .. part.word .. " halts its consumer alone, until it is as before", function()
+      it("that changes in its " .. part.word .. " is refused, or halts its consumer until it is as before", function()
         append "one"
         run()
         local before = stored()
-        declare(part)
         append "two"
+        declare(part)
         local consumer, report = status()
         assert.equal("RUNNING", consumer.state)
-        assert.same({ part.word, "code" }, consumer.changed)
-        assert.matches("will be halted by the next start of the host: " .. part.said, report.problems[1], 1, true)
+        assert.same({ part.word, part.word == "key" and "code" or nil }, consumer.changed)
+        assert.matches("cannot continue with these scripts: " .. part.said, report.problems[1], 1, true)
 
-        local err = app:fails(1, "run", "--until-idle")
+        local err = deploy_halting()
         assert.matches("halted with DECLARATION_CHANGED", err, 1, true)
         assert.matches(part.said, err, 1, true)
         consumer, report = status()
@@ -166,7 +173,8 @@ dialect.each(function(database)
         assert.equal("one", read "A")
         assert.equal(1, #report.problems)
         assert.matches("is halted since .* %(DECLARATION_CHANGED%)", report.problems[1])
-        assert.matches(part.said .. " and its code changed since", report.problems[1], 1, true)
+        local said = part.said .. (part.word == "key" and " and its code" or "")
+        assert.matches(said .. " changed since", report.problems[1], 1, true)
         assert.matches("`moontide rebuild models`", report.problems[1], 1, true)
         assert.matches("`moontide resume models --accept`", report.problems[1], 1, true)
         assert.equal(2, status("others").position)
@@ -177,9 +185,6 @@ dialect.each(function(database)
         assert.equal(since, status().state_since)
 
         declare()
-        consumer, report = status()
-        assert.equal("HALTED", consumer.state)
-        assert.matches("its previous declaration is restored: restart the host", report.problems[1], 1, true)
         run()
         assert.equal("RUNNING", status().state)
         assert.is_nil(status().halt_reason)
@@ -197,7 +202,7 @@ dialect.each(function(database)
       run()
       assert.same({}, status("days").changed)
       app:write("sql/days.sql", "CREATE TABLE IF NOT EXISTS days (day VARCHAR(20) PRIMARY KEY);\n")
-      app:fails(1, "run", "--until-idle")
+      deploy_halting()
       assert.same({ "shape" }, status("days").changed)
       assert.equal("DECLARATION_CHANGED", status("days").halt_reason)
       assert.equal("RUNNING", status().state)
@@ -216,8 +221,8 @@ dialect.each(function(database)
         assert.same({ "code" }, consumer.changed)
         assert.is_false(consumer.rebuild_due)
         assert.same({}, report.problems)
-        assert.equal(3, #report.notes) -- all three are declared in one file
-        assert.matches("projection 'models' has data derived by older code", report.notes[2], 1, true)
+        assert.equal(1, #report.notes) -- the others of its file do not use the module
+        assert.matches("projection 'models' has data derived by older code", report.notes[1], 1, true)
         assert.matches("note: projection 'models' has data", app:ok "status", 1, true)
       end
       assert.equal("two!", read "A")
@@ -258,8 +263,9 @@ dialect.each(function(database)
     it("that changed cannot be resumed unless it is accepted #wide", function()
       append "one"
       run()
-      declare(PARTS[2])
       append "two"
+      declare(PARTS[2])
+      deploy_halting()
       local host = app:start "run"
       process.wait_until(function() return status().halt_reason == "DECLARATION_CHANGED" end, 20, "the halt")
       app.db:execute "UPDATE CONSUMERS SET state = NULL, halt_reason = NULL WHERE consumer_name = 'models'"
@@ -277,9 +283,9 @@ dialect.each(function(database)
     it("that changed is accepted only by resume --accept, and then becomes the stored one", function()
       append "one"
       run()
-      declare(PARTS[2], PARTS[3])
       append "two"
-      app:fails(1, "run", "--until-idle")
+      declare(PARTS[2], PARTS[3])
+      deploy_halting()
       local before = stored()
       assert.matches("rebuild it, or keep the existing data with --accept", app:fails(3, "resume", "models"), 1, true)
       assert.same({ "HALTED", before }, { status().state, stored() })
@@ -295,20 +301,7 @@ dialect.each(function(database)
       for _, note in ipairs(report.notes) do assert.not_matches("'models'", note) end
       assert.is_false(app:json("resume", "models", "--accept").changed)
       declare()
-      app:fails(1, "run", "--until-idle") -- now the first one is a change
-      assert.same({ "key", "shape", "code" }, status().changed)
-    end)
-
-    it("cannot be accepted while the current one is unknown", function()
-      run()
-      declare(PARTS[1])
-      app:fails(1, "run", "--until-idle")
-      local before = stored()
-      app:write("handlers/models.lua", "return {")
-      assert.matches("the scripts do not load", app:fails(3, "resume", "models", "--accept"), 1, true)
-      app:write("handlers/models.lua", replaced(MODELS, '"models"', '"renamed"'))
-      assert.matches("is not declared by the scripts", app:fails(3, "resume", "models", "--accept"), 1, true)
-      assert.same({ "HALTED", before }, { status().state, stored() })
+      app:fails(3, "run", "--until-idle") -- now the first one is a change
     end)
 
     it("leaves a paused consumer paused, and keeps a halt for missing history", function()
@@ -351,43 +344,22 @@ dialect.each(function(database)
       run()
       local before = stored()
       declare(PARTS[2])
-      app:fails(1, "run", "--until-idle")
-      app:ok("rebuild", "models")
+      app:ok("rebuild", "models", "--in-place")
       run()
       rebuilt(before, 1)
       assert.is_nil(read "A")
       assert.equal("one", read "a")
       declare()
-      app:fails(1, "run", "--until-idle")
-      assert.matches("back to the declaration before the last rebuild", select(2, status()).problems[1], 1, true)
+      app:fails(3, "run", "--until-idle")
       before = stored()
-      app:ok("rebuild", "models")
+      app:ok("rebuild", "models", "--in-place")
       run()
       rebuilt(before, 2)
       assert.equal("one", read "A")
       before = stored()
-      app:ok("rebuild", "models") -- a rebuild without a change keeps it too
+      app:ok("rebuild", "models", "--in-place") -- a rebuild without a change keeps it too
       run()
       assert.equal(before, stored())
-    end)
-
-    it("makes the older host report that a newer one has halted its consumer #wide", function()
-      append "one"
-      local older = app:start("run", "--workers", "0") -- which does not reload scripts
-      process.wait_until(function() return status().position == 1 end, 20, "the first message")
-      declare(PARTS[2])
-      app:fails(1, "run", "--until-idle")
-      process.wait_until(function()
-        return older:err():find("was halted with DECLARATION_CHANGED by a host", 1, true)
-      end, 20, function() return older:err() end)
-      declare()
-      local _, report = status()
-      assert.matches("restart the host or run `moontide resume models --accept`", report.problems[1], 1, true)
-      app:ok("resume", "models", "--accept")
-      append "two"
-      process.wait_until(function() return read "A" == "two" end, 20, function() return older:err() end)
-      older:signal "TERM"
-      assert.equal(0, older:wait(20).code)
     end)
 
     describe("with on_change", function()
@@ -402,7 +374,7 @@ dialect.each(function(database)
           declare(ON_CHANGE, part)
           local _, report = status()
           assert.same({}, report.problems)
-          assert.matches("'models' will be rebuilt by the next start of the host because of on_change: " .. part.said,
+          assert.matches("'models' will be rebuilt by the next start of the host because " .. part.said,
             table.concat(report.notes, "\n"), 1, true)
           append "two"
           local err = app:expect(0, "run", "--until-idle").err
@@ -437,26 +409,17 @@ dialect.each(function(database)
         assert.matches('"days": on_change = "rebuild" needs reset', app:fails(78, "check"), 1, true)
       end)
 
-      it("leaves the consumer to the newer host, and stalls it on the older one #wide", function()
+      it("is rebuilt by a running host that has other files #wide", function()
         declare(ON_CHANGE)
         append "one"
-        local older = app:start("run", "--workers", "0") -- which does not reload scripts
-        process.wait_until(function() return status().position == 1 end, 20, "the first message")
+        local older = await.running(app, "run", "--workers", "0")
+        await.position(older, app.db, 1)
         local before = stored()
         declare(ON_CHANGE, PARTS[2])
-        run()
-        process.wait_until(function() return older:err():find("restart this host", 1, true) end, 20,
-          function() return older:err() end)
-        assert.matches("now has a different declaration than this host loaded", older:err(), 1, true)
+        app:ok "deploy"
         append "two"
-        run()
-        assert.equal("two", read "a")
+        await.state(older, "the rebuild", function() return read "a" == "two" end)
         assert.is_nil(read "A")
-        process.wait_until(function() return status("others").position == 2 end, 20, "the other consumer")
-        older:signal "TERM"
-        assert.equal(0, older:wait(20).code)
-        -- While only the older host runs, and shortly after, status may report the consumer as stopped.
-        process.wait_until(function() return #select(2, status()).problems == 0 end, 20, "a status without problems")
         rebuilt(before, 1)
       end)
     end)
@@ -470,16 +433,16 @@ dialect.each(function(database)
         return app.db:value(("SELECT max(g) FROM %s"):format(name or "models"))
       end
 
-      it("stops the start, and a rebuild alters the table", function()
+      it("refuses the deployment, and a rebuild alters the table", function()
         append "one"
         run()
         local before = stored()
         declare(MORE, SET)
-        local err = app:fails(78, "run", "--until-idle")
-        assert.matches('column "g"', err, 1, true)
+        local err = app:fails(78, "deploy", "--accept")
+        assert.matches('column "g"',  err, 1, true)
         assert.matches("`moontide rebuild models` to update the table", err, 1, true)
         assert.same({ "RUNNING", before }, { status().state, stored() })
-        app:ok("rebuild", "models")
+        app:ok("rebuild", "models", "--in-place")
         append "two"
         run()
         rebuilt(before, 1)
@@ -505,7 +468,7 @@ dialect.each(function(database)
         -- a column that another program dropped is not a change of the declaration
         app.db:execute "ALTER TABLE models RENAME COLUMN g TO h"
         app:fails(78, "run", "--until-idle")
-        app:ok("rebuild", "models")
+        app:ok("rebuild", "models", "--in-place")
         run()
         assert.equal("2", columns())
       end)
@@ -514,13 +477,13 @@ dialect.each(function(database)
         append "one"
         run()
         declare({ from = '"models" {', to = '"models" { table = "Order",' })
-        assert.matches("`moontide rebuild models`", app:fails(78, "run", "--until-idle"), 1, true)
-        app:ok("rebuild", "models")
+        assert.matches("`moontide rebuild models`", app:fails(3, "run", "--until-idle"), 1, true)
+        app:ok("rebuild", "models", "--in-place")
         run()
         assert.equal("one", read "A")
         assert.equal("1", app.db:value "SELECT count(*) FROM models")
         declare({ from = '"models" {', to = '"models" { table = "Order",' }, MORE, SET)
-        app:ok("rebuild", "models")
+        app:ok("rebuild", "models", "--in-place")
         run()
         assert.equal("1", columns((database.name == "postgres" or database.jdbc) and '"order"' or '"Order"'))
       end)
@@ -536,7 +499,7 @@ dialect.each(function(database)
           assert.matches("has read up to position 1", app:fails(78, "run", "--until-idle"), 1, true)
         end
         declare(MORE, SET)
-        app:ok("rebuild", "models")
+        app:ok("rebuild", "models", "--in-place")
         run()
         assert.equal("1", columns())
       end)
@@ -545,56 +508,24 @@ dialect.each(function(database)
         append "one"
         run()
         declare { from = '"models" {', to = '"models" { table = "days",' }
-        assert.matches("is not a query table", app:fails(78, "rebuild", "models"), 1, true)
+        assert.matches("is not a query table", app:fails(78, "rebuild", "models", "--in-place"), 1, true)
         assert.equal("RUNNING", status().state)
         app:configure "partitions = 6, schema = { create = false }"
         declare(MORE, SET)
-        assert.matches("schema.create is off", app:fails(3, "rebuild", "models"), 1, true)
+        assert.matches("schema.create is off", app:fails(3, "rebuild", "models", "--in-place"), 1, true)
         assert.same({ "RUNNING", 1 }, { status().state, status().position })
         assert.equal("1", app.db:value "SELECT count(*) FROM models")
       end)
     end)
 
-    it("that a rebuild has replaced is no longer applied by an older host #wide", function()
+    it("that a rebuild deploys is applied by a host that has other files #wide", function()
       append "one"
-      local older = app:start("run", "--workers", "0")
-      process.wait_until(function() return status().position == 1 end, 20, "the first message")
-      app:write("handlers/lib/names.lua", [[return { of = function(event) return event.payload.f .. "!" end }]])
-      app:ok("pause", "models")
-      app:ok("rebuild", "models", "--restart")
-      process.wait_until(function() return older:err():find("its code changed)", 1, true) end, 20,
-        function() return older:err() end)
-      append "two"
-      -- The older host cannot run the projection, so it must not become the owner while no other host runs.
-      await.logged(older, "has stopped")
-      assert.not_matches("continuing with this host's code", older:err())
-      assert.matches("projection 'models' has stopped: [^\n]*if it was rebuilt with other scripts, deploy those",
-        table.concat(select(2, status()).problems, "\n"))
-      run()
-      assert.equal("two!", read "A")
-      older:signal "TERM"
-      assert.equal(0, older:wait(20).code)
-    end)
-
-    it("that a rebuild has replaced is reported as older code if a restarted worker applies it #wide", function()
-      append "one"
-      app:configure "partitions = 6, reload = { watch = false }"
-      local older = await.running(app, "run", "--workers", "1")
+      local older = await.running(app, "run", "--workers", "0")
       await.position(older, app.db, 1)
-      local NOTE = "projection 'models' has data derived by older code"
-      local function notes() return table.concat(select(2, status()).notes, "\n") end
       app:write("handlers/lib/names.lua", [[return { of = function(event) return event.payload.f .. "!" end }]])
-      app:ok("pause", "models")
-      app:ok("rebuild", "models", "--restart")
-      await.logged(older, "has stopped")
-      assert.not_matches(NOTE, notes())
-      await.replace_worker(older, app.db, "KILL")
-      await.state(older, "the replay", function() return status().position == 1 end)
-      older:signal "TERM"
-      assert.equal(0, older:wait(20).code)
-      run()
-      assert.equal("one", read "A")
-      assert.matches(NOTE, notes())
+      app:ok("rebuild", "models", "--in-place")
+      await.state(older, "the replay", function() return read "A" == "one!" end)
+      assert.not_matches("'models' has data derived by older code", table.concat(select(2, status()).notes))
     end)
 
     it("stays unchanged, like everything else, when the reset of its rebuild fails", function()
@@ -607,7 +538,7 @@ dialect.each(function(database)
       local before = stored "days"
       with_reset 'ctx:execute "DELETE FROM nowhere"'
       for _ = 1, 2 do
-        assert.matches("the reset of 'days' failed: ", app:fails(1, "rebuild", "days"), 1, true)
+        assert.matches("the reset of 'days' failed: ", app:fails(1, "rebuild", "days", "--in-place"), 1, true)
         local now = status "days"
         assert.same({ "RUNNING", 1, 0 }, { now.state, now.position, now.epoch })
         assert.equal(before, stored "days")
@@ -615,7 +546,7 @@ dialect.each(function(database)
         assert.equal(before, stored "days")
       end
       with_reset 'ctx:execute "DELETE FROM days"'
-      app:ok("rebuild", "days")
+      app:ok("rebuild", "days", "--in-place")
       run()
       assert.equal(1, status("days").epoch)
       assert.not_equal(before, stored "days")

@@ -246,7 +246,7 @@ dialect.each(function(database)
         return "reopen"
       end,
       function() rig:redeliver() world:run() return "redeliver" end,
-      function() rig.host:rebuild "list" world:rebuild() return "rebuild" end,
+      function() rig.host:rebuild("list", { in_place = true }) world:rebuild() return "rebuild" end,
     }
 
     local base = require("spec.support.seeded").seed

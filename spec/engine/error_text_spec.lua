@@ -1,8 +1,8 @@
 -- A handler may raise any text or value. It is recorded as text that every database, JSON and terminal accepts, and
 -- the host continues.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 -- The line of handlers/spec.lua that raises all of them.
 local LINE = 2 + 4 + 5

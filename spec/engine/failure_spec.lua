@@ -2,7 +2,7 @@
 -- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 -- Two consumers: `notes` runs the text `poison` where the payload says bad,
 -- `others` takes everything.

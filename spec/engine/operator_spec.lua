@@ -3,14 +3,15 @@
 -- Tags: #asan
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 local process = require "spec.support.process"
 
 -- `notes` fails where the payload says bad; `others` takes everything.
 local function handlers(poison)
   return kit.LEDGER .. ([[
     return {
-      moontide.sql_projection "notes" { tables = "sql/ledger.sql", reset = function() end, on = {
+      moontide.sql_projection "notes" { tables = "sql/ledger.sql",
+        reset = function(ctx) ctx:execute "DELETE FROM ledger WHERE n < 0" end, on = {
         ["spec.Put"] = function(event, ctx)
           ledger("notes", event, ctx)
           if event.payload.bad then %s end

@@ -1,7 +1,7 @@
 -- The handling of a failed message: attempts and their times, the values of on_error, and waiting messages.
 -- Tags: #asan #central
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local FILES = { ["sql/ledger.sql"] = kit.LEDGER_SQL }
 

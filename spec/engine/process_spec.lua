@@ -1,9 +1,9 @@
 -- `moontide run` as a process: its output and state when messages fail, when it is stopped, when the database is
 -- locked, and when two run by mistake.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 local process = require "spec.support.process"
 
 local HEAD = [[local moontide = require "moontide"

@@ -6,7 +6,7 @@
 -- Tags: #asan
 local bit = require "bit"
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local ROUNDS = tonumber(os.getenv "MOONTIDE_SPEC_ROUNDS") or 5
 local STEPS = 14

@@ -129,17 +129,17 @@ dialect.each(function(database)
       return found
     end
 
-    -- The newest message of each key is that of its row, or a tombstone.
+    -- The newest message of each key has the state of its row, or is a tombstone.
     local function check_topic(name)
       local newest = {}
-      for _, row in ipairs(rig:query([[SELECT read_model_key AS k, id, deleted FROM READ_MODEL_CAPTURE_RECORDS
+      for _, row in ipairs(rig:query([[SELECT read_model_key AS k, payload, deleted FROM READ_MODEL_CAPTURE_RECORDS
           WHERE topic = ? ORDER BY topic_position]], name)) do
         local gone = row.deleted == true or row.deleted == 1
-        newest[row.k] = not gone and tostring(row.id) or nil
+        newest[row.k] = not gone and row.payload or nil
       end
       local rows = {}
-      for _, row in ipairs(rig:query(("SELECT read_model_id AS k, message_id AS id FROM %s"):format(name))) do
-        rows[row.k] = tostring(row.id)
+      for _, row in ipairs(rig:query(("SELECT read_model_id AS k, state FROM %s"):format(name))) do
+        rows[row.k] = row.state
       end
       assert.same(rows, newest, name)
     end

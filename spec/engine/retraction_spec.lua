@@ -1,7 +1,7 @@
 -- Readers of a read model topic that handle read-model.Retracted.
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 local moontide = require "moontide"
 local process = require "spec.support.process"
 local seeded = require "spec.support.seeded"
@@ -179,6 +179,7 @@ dialect.each(function(database)
     it("deletes a dead letter once the projection no longer retracts #slow", function()
       fail_on_second_state 'on_error = "dead_letter_key",'
       rig:script(without_retraction(workload()))
+      rig:reopen()
       rig.app:ok("dead-letters", "delete", tostring(rig:undelivered()[1].position))
       assert.equal(1, #rig:undelivered())
     end)

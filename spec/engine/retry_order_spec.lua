@@ -1,7 +1,7 @@
 -- An operator retries a message although later messages of its key have failed too. It runs before them, whatever
 -- they wait for, and they keep blocking the messages after them.
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local FILES = { ["sql/ledger.sql"] = kit.LEDGER_SQL }
 

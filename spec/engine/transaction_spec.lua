@@ -1,8 +1,8 @@
 -- The data that reaches handlers and tables in a batch, with any values, concurrent writers and errors.
 -- Tags: #asan
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 local process = require "spec.support.process"
 
 local SIZES = { 255, 0, 65536, 7, 1048576, 1, 256, 65535, 8, 3145728, 9 }

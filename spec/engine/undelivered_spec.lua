@@ -1,6 +1,6 @@
 -- Rows of undelivered and skipped messages: which key they belong to, and how long a skip is kept.
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local FILES = { ["sql/ledger.sql"] = kit.LEDGER_SQL }
 

@@ -1,7 +1,6 @@
 /*
  * Fuzzes the reader of source bundles. Any bytes give a sealed set or are
- * refused. A set that is written again has the same version. Its lists reverse
- * with each round trip, so they match after two.
+ * refused. A set that is written again has the same version and bytes.
  */
 #include "script/vm/source_bundle.h"
 
@@ -21,8 +20,10 @@ static void use(struct source_set *set)
     for (size_t n = 0; source_set_declaring(set, n, &chunk, &source); n++)
         if (!text_equal(source_set_text(set, chunk), source))
             abort();
-    for (size_t n = 0; source_set_late(set, n, &chunk, &source); n++)
-        if (source_set_text(set, chunk).data == NULL)
+    for (size_t n = 0; source_set_required(set, n) != NULL; n++)
+        if (source_set_module(set, source_set_required(set, n), &chunk,
+                              &source) &&
+            source_set_text(set, chunk).data == NULL)
             abort();
     (void)source_set_files(set, &count);
     source_set_version(set, version);
@@ -44,9 +45,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct text bytes = {(const char *)data, size};
     struct buffer first = BUFFER_EMPTY, second = BUFFER_EMPTY;
-    struct buffer third = BUFFER_EMPTY;
+
     char one[DIGEST_LEN + 1], other[DIGEST_LEN + 1];
-    struct source_set *set, *copy, *back;
+    struct source_set *set, *copy;
     struct diag diag;
     enum status status = source_bundle_read(bytes, &set, &diag);
 
@@ -56,18 +57,17 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         abort();
     use(set);
     copy = again(set, &first);
-    back = again(copy, &second);
-    source_bundle_write(back, &third);
+    source_bundle_write(copy, &second);
     source_set_version(set, one);
     source_set_version(copy, other);
     if (strcmp(one, other) != 0 ||
-        !text_equal(buffer_text(&first), buffer_text(&third)))
+        !text_equal(buffer_text(&first), buffer_text(&second)))
         abort();
     source_set_free(set);
     source_set_free(copy);
-    source_set_free(back);
+
     buffer_free(&first);
     buffer_free(&second);
-    buffer_free(&third);
+
     return 0;
 }

@@ -68,12 +68,12 @@ static void check(sqlite3 *db, struct text sql, bool is_shared)
                                             .nfields = 3,
                                             .is_shared = is_shared};
     struct query_column columns[COLUMNS] = {
-        {"a", QUERY_DECIMAL, QUERY_UNITS, 2, 0},
-        {"b", QUERY_DECIMAL, QUERY_UNITS, 6, 0},
-        {"c", QUERY_DECIMAL, QUERY_PARSED, 6, 0},
-        {"d", QUERY_ANY, QUERY_TEXT, 0, 0},
-        {"e", QUERY_DOUBLE, QUERY_NUMBER, 0, 0},
-        {"n", QUERY_PLAIN, QUERY_NUMBER, 0, 0}};
+        {"a", NULL, QUERY_DECIMAL, QUERY_UNITS, 2, 0},
+        {"b", NULL, QUERY_DECIMAL, QUERY_UNITS, 6, 0},
+        {"c", NULL, QUERY_DECIMAL, QUERY_PARSED, 6, 0},
+        {"d", NULL, QUERY_ANY, QUERY_TEXT, 0, 0},
+        {"e", NULL, QUERY_DOUBLE, QUERY_NUMBER, 0, 0},
+        {"n", NULL, QUERY_PLAIN, QUERY_NUMBER, 0, 0}};
     struct arena arena = ARENA_EMPTY;
     struct query_walk walk = {
         .editor.text = query_text_read("sqlite", sql, &arena),

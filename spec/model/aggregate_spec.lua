@@ -262,24 +262,21 @@ dialect.each(function(database)
         assert.equal(2, rig:value "SELECT max(snapshot_version) AS value FROM AGGREGATE_SNAPSHOTS")
       end)
 
-      it("keeps the snapshots of two concurrent script versions apart", function()
-        start(snapshots(1, 3))
-        rig.app:exec("mkdir", "-p", "newer/handlers")
-        rig.app:exec("cp", "moontide.conf.lua", "newer/")
-        local text = rig.app:read "handlers/spec.lua"
-        rig.app:write("newer/handlers/spec.lua",
-          (text:gsub("version = 1", "version = 2"):gsub("state.count %+ 1", "state.count + 100")))
-        local function newer(...)
-          return moontide.json.decode(rig.app:moontide("--json", "--config", "newer/moontide.conf.lua", "command",
-            "spec.account", "A-1", ...).out)
+      it("keeps the snapshots of two alternating script versions apart", function()
+        local older, newer = snapshots(1, 3), snapshots(2, 3):gsub("state.count %+ 1", "state.count + 100")
+        local function deploy(text)
+          rig:script(text)
+          rig:reload()
         end
+        start(older)
         deposits(5)
         for round = 1, 3 do
           local old = command("deposit", { amount = 1 })
-          local new = newer("deposit", '{"amount":1}')
-          assert.equal(old.version + 1, new.version)
+          deploy(newer)
+          assert.equal(old.version + 1, command("deposit", { amount = 1 }).version)
+          assert.equal(100 * (5 * round + 2), (state()).count)
+          deploy(older)
           assert.equal(5 * round + 2, (state()).count)
-          assert.equal(100 * (5 * round + 2), newer("state").details.count)
           deposits(3)
         end
         assert.same({ { version = 1 }, { version = 2 } },

@@ -69,7 +69,7 @@ local PLACES = {
     listener "ctx:dispatch('spec.store', TEXT(event), 'put', {})" },
   ["a key to read by"] = {
     function(name) return (name == "nul" or NO_UTF8[name]) and "not valid UTF%-8 without NUL" end,
-    listener "assert(ctx:read('a key', TEXT(event) .. '+') == nil)" },
+    listener "assert(ctx:read('a key', TEXT(event) .. '+', { wait = false }) == nil)" },
   ["a saga's id"] = { key, saga("saga.state.n = 1", "TEXT") },
   ["a saga's state"] = { value, saga "saga.state.text = TEXT(event)" },
   ["a deadline's payload"] = { value, saga "saga:deadline('one', '1h', { text = TEXT(event) })" },

@@ -109,14 +109,17 @@ dialect.each(function(database)
     declare(app, [[moontide.event_type "Due" { store = "typed", fields = {} },
       moontide.listener "now" { delivery = "sync", on = { Due = function() end } }]])
     app:ok("run", "--until-idle")
-    app:shell "mv handlers away"
+    declare(app, 'moontide.listener "now" { start = "now", on = { Other = function() end } }')
     assert.matches("is a typed event in this database", app:fails(1, "emit", due))
+    app:shell "mv handlers away" -- the current release has the declaration
+    app:ok("emit", due)
     assert.equal(0, app:count "EVENT_CAPTURE_RECORDS")
 
     declare(app, 'moontide.projection "p" { source = "event-capture", on = { Due = function() end } }')
-    app:ok("run", "--until-idle")
+    app:ok("deploy", "--accept")
     app:shell "rm -r handlers"
     app:ok("emit", due)
+    assert.equal(1, app:count "EVENT_CAPTURE_RECORDS")
   end)
 end)
 

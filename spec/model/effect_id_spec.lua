@@ -91,9 +91,8 @@ describe("the ids that receivers see", function()
   describe("as the delivery id of a caused event", function()
     -- The events' ids end in the tail of a cause. The expected ids are those of 0.5.0.
     local function delivery_id(event_id)
-      app:write("handlers/a.lua", [[local m = require "moontide"
-        return { m.publisher "out" { to = "stdout:" }, m.listener "call" { start = "beginning",
-          on = { Granted = function(_, ctx) ctx:publish("out", "Key", { ctx.delivery_id }) end } } }]])
+      app:write("handlers/b.lua", [[return require("moontide").listener "call" { start = "beginning",
+        on = { Granted = function(_, ctx) ctx:publish("out", "Key", { ctx.delivery_id }) end } }]])
       app:append { { type = "Granted", id = event_id, metadata = '{"causation_id":"request"}' } }
       app:ok("run", "--until-idle")
       return app.db:query "SELECT payload FROM OUTBOX WHERE event_type = 'Key'"[1].payload:match "[%x-]+"

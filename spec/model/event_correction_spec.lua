@@ -126,17 +126,12 @@ dialect.each(function(database)
         local sums = ('m.projection "sums" { key = %s, on = { %s } }'):format(key, SUM)
         start(sums)
         app:append { paid(nil, '{"amount":"uncorrected","shop":"x"}') }
-        -- A host deletes the skips that it has passed, so they are put back afterwards.
-        local skips = "CONSUMER_SKIPPED_MESSAGES"
-        app.db:execute(("CREATE TABLE kept AS SELECT * FROM %s"):format(skips))
         for _, position in ipairs { "1", "4" } do
           app:moontide("run", "--until-idle")
           app:ok("dead-letters", "delete", position, "--consumer", "sums")
-          app.db:execute(("INSERT INTO kept SELECT * FROM %s WHERE message_position = %s"):format(skips, position))
           app:moontide("resume", "sums")
         end
         app:ok("run", "--until-idle")
-        app.db:execute(("DELETE FROM %s; INSERT INTO %s SELECT * FROM kept"):format(skips, skips))
         deploy('m.event_type "Paid" { corrections = { [WRONG] = { amount = 20 } } },' .. sums)
         assert.equal(301, state("sums", "x").sum)
         app:ok("rebuild", "sums", "--key", "x")

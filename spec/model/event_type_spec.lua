@@ -2,7 +2,7 @@
 -- newer revision, and what is refused at append.
 -- Tags: #asan
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 -- Keeps what the handler saw of each event.
 local WATCH = [[

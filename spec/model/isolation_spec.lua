@@ -288,7 +288,7 @@ dialect.each(function(database)
       local first = states()
       assert.is_true(#first > 5)
       for epoch = 1, 2 do
-        assert.equal(epoch, rig.host:rebuild("mixed").epoch)
+        assert.equal(epoch, rig.host:rebuild("mixed", { in_place = true }).epoch)
         rig:query "UPDATE mixed SET state = '{}'" -- no earlier row may be reused
         assert.same(first, states())
       end

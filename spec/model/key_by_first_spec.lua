@@ -1,5 +1,5 @@
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 local moontide = require "moontide"
 local testing = require "moontide.testing"
 

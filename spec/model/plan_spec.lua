@@ -17,21 +17,25 @@ dialect.each(function(database)
   if database.name ~= "postgres" then return end -- it caches plans
 
   it("a burst of keys replaces the lookup plan that was made for a small table", function()
-    local rig = kit.start(database, HANDLERS, { batch = 500 })
+    -- One event has all keys, because a busy machine makes batches of many events smaller.
+    local rig = kit.start(database, [[return moontide.projection "counts" {
+      key = function(event) return event.payload.keys end,
+      on = { ["spec.Put"] = function(state) state.n = (state.n or 0) + 1 end } }]])
     finally(function() rig:close() end)
     local function prepared_at()
       return rig:value [[SELECT prepare_time::text AS value FROM pg_prepared_statements
         WHERE statement LIKE 'SELECT t."message_id"%']]
     end
-    -- Fewer than ten keys would use another statement.
-    for _ = 1, 20 do
-      for key = 1, 10 do rig:append("few-" .. key, "spec.Put", {}) end
+    local function put(count, pattern)
+      local keys = {}
+      for i = 1, count do keys[i] = pattern:format(i) end
+      rig:append("A", "spec.Put", { keys = keys })
       rig:run()
     end
-    local before, events = prepared_at(), {}
-    for i = 1, 500 do events[i] = { ("%036d"):format(i), "spec.Put", {} } end
-    rig:append_all(events)
-    rig:run()
+    -- Fewer than ten keys would use another statement.
+    for _ = 1, 20 do put(10, "few-%d") end
+    local before = prepared_at()
+    put(250, "%080d")
     assert.is_string(before)
     assert.are_not.equal(before, prepared_at())
   end)

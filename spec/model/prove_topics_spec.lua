@@ -11,7 +11,7 @@ local function count(state) state.n = (state.n or 0) + 1 end
 local function place(state, event) state.at = event.position end
 local CHANGED = "read-model.Changed"
 return {
-  moontide.projection "hits" { source = "event-capture", key = moontide.by "page", on = { Hit = add } },
+  moontide.projection "hits" { source = "event-capture", key = moontide.by "page", on = { Hit = add, Seen = add } },
   moontide.projection "places" { source = "event-capture", on = { Hit = place } },
   moontide.projection "copies" { source = "read-model:hits", on = { [CHANGED] = copy } },
   moontide.projection "copies-of-copies" { source = "read-model:copies", on = { [CHANGED] = copy } },
@@ -43,7 +43,7 @@ describe("testing.prove", function()
 
   it("captures the events of a projection that reads event-capture", function()
     assert.same({ a = { n = 20 }, b = { n = 16 } }, prove("hits", hits))
-    assert.same({ a = { n = 1 } }, prove("hits", { moontide.event("Hit", { page = "a", n = 1 }) }))
+    assert.same({ a = { n = 1 } }, prove("hits", { moontide.event("Seen", { page = "a", n = 1 }) }))
     refutes("places", hits, "when keys interleave differently")
   end)
 

@@ -1,6 +1,6 @@
 -- A declaration that no longer matches the stored table is detected at startup.
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 dialect.each(function(database)
   describe("a projection's table", function()

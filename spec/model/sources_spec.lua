@@ -1,5 +1,5 @@
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 local process = require "spec.support.process"
 
 local BOTH = '{ "event-store", "event-capture" }'
@@ -102,7 +102,7 @@ dialect.each(function(database)
       emit("B", 3)
       rig:run()
       reload '{ "event-store" }'
-      assert.error_matches(function() reload(BOTH) end, "DECLARATION_CHANGED")
+      assert.error_matches(function() reload(BOTH) end, "'sums' cannot continue: its source")
       rig.app:ok("rebuild", "sums")
       reload '{ "event-capture", "event-store" }'
       assert.same({ A = both(1, 2), B = both(nil, 3) }, run_and_read())
@@ -122,9 +122,7 @@ dialect.each(function(database)
       rig.host:reload()
       assert.same({ A = both(1) }, run_and_read())
       rig:script("return " .. sums(BOTH))
-      rig.app:moontide("run", "--until-idle")
-      rig.app:ok("resume", "sums", "--accept")
-      rig.host:reload()
+      rig.host:reload { accept = true }
       assert.same({ A = both(1, 2) }, run_and_read())
     end)
 

@@ -71,14 +71,15 @@ dialect.each(function(database)
       assert.is_nil(note())
     end)
 
-    it("is compared by value at once under strict, and a host that compares text refuses #wide", function()
+    it("is compared by value at once under strict, also by a host that has compared text #wide", function()
       app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
       app:ok(register(PARIS))
       local api = http.serve(app)
       app:write("next/spec.lua", declared "t.timestamp()")
       app:configure 'scripts = "next", strict = true'
+      app:ok "deploy"
       assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
-      assert.equal(409, api:post("/v1/decisions/register", args(UTC)).code)
+      assert.equal(422, api:post("/v1/decisions/register", args(UTC)).code)
       api:stop()
     end)
   end)

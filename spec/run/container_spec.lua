@@ -40,12 +40,14 @@ describe("a process", function()
 
   for _, mode in ipairs { "--workers=1", "--workers=0", "--until-idle" } do
     it("survives SIGHUP while it runs and while it stops, with " .. mode, function()
-      app:configure 'grants = { "io" }, limits = { time = "2m" }'
+      app:configure 'grants = { "io" }, limits = { time = "2m" }, reload = { watch = false }'
       handler('print "busy"; repeat until io.open "released"; state.n = 1', 1)
       host = app:start("run", mode)
       wait(function() return host:err():find "busy" end)
+      -- A reload waits for the busy worker, but reports a changed configuration at once.
+      app:configure(app.configured .. ", batch = 7")
       host:signal "HUP"
-      wait(function() return host:err():find(mode == "--workers=1" and "unchanged" or "SIGHUP is ignored") end)
+      wait(function() return host:err():find(mode == "--workers=1" and "has changed" or "SIGHUP is ignored") end)
       host:signal "TERM"
       for _ = 1, 20 do host:signal "HUP" process.pause(2) end
       app:write("released", "")

@@ -118,31 +118,5 @@ dialect.servers(function(database)
       end
       assert.equal(3, app:count "timeouts WHERE setting IN ('250ms', '50ms', '1')")
     end)
-
-    if database.name ~= "postgres" then return end -- its rows show their transaction
-
-    it("never queries the uncommitted rows of another projection", function()
-      create [[{ counter("a", { Seen = count }), counter("b", { Seen = function(state, event, ctx)
-        count(state)
-        if event.payload.query then
-          local own = "SELECT 1 FROM a WHERE xmin::text = (txid_current() % 4294967296)::text"
-          state.n = state.n + 1000 * #ctx:query(own)
-        end
-      end }) }]]
-      host = app:start("run", "--workers", "1")
-      local n = 0
-      local function append(payload)
-        app:append { { type = "Seen", payload = payload } }
-        n = n + 1
-        await("a", n)
-        wait(function() return tonumber(app.db:value "SELECT coalesce(sum(n), 0) FROM b") >= n end)
-        assert.equal(tostring(n), app.db:value "SELECT n FROM b")
-      end
-      wait(function()
-        append "{}"
-        return app.db:value "SELECT count(*) FROM a, b WHERE a.xmin::text = b.xmin::text" == "1"
-      end)
-      for _ = 1, 3 do append '{"query":true}' end
-    end)
   end)
 end)

@@ -47,13 +47,15 @@ dialect.servers(function(database)
       return app.db:value "SELECT max(lease_owner) FROM HIGH_WATER_MARK_STORE WHERE topic_name = 'event-store'"
     end
 
-    -- The keeper has no scripts, so it holds no partition. It starts first, so the mark's lease shows its id.
+    -- The keeper is another application without consumers, so it holds no partition. It starts first, so the mark's
+    -- lease shows its id.
     before_each(function()
       app = application.new { database = database, config = CONFIG }
       ledger.add(app)
       app:ok("run", "--until-idle")
       app:exec("mkdir", "none")
-      app:write("keeper.conf.lua", (app:read("moontide.conf.lua"):gsub("^return {", 'return { scripts = "none", ')))
+      app:write("keeper.conf.lua",
+        (app:read("moontide.conf.lua"):gsub("^return {", '%0 application = "keeper", scripts = "none", ')))
       keeper = start("--config", "keeper.conf.lua")
       app:append { {} }
       total = 1

@@ -98,7 +98,7 @@ dialect.each(function(database)
     end
 
     it("are delivered in order while two running hosts switch their topic on", function()
-      start(ONE, "workers = 1", 2) -- a supervisor watches the scripts
+      start(ONE, "workers = 1, reload = { watch = true }", 2)
       append(200)
       app:write("handlers/totals.lua", ALL)
       for _ = 1, 10 do append(50) end

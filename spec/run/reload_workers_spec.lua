@@ -1,10 +1,10 @@
--- The workers of a host switch one by one, so new scripts can emit events while old ones still read.
+-- A deployment does not wait long for a silent worker, so new scripts can emit events while it has the old ones.
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
-local CONFIG = 'partitions = 4, reload = { watch = false }, poll = { max_interval = "20ms" }, '
+local CONFIG = 'partitions = 4, poll = { max_interval = "20ms" }, '
   .. 'lease = { duration = "10m", rebalance = "100ms" }'
 -- Each event emits to every partition, so both workers get new events, whichever partitions they own.
 local SCRIPT = [[local m = require "moontide"
@@ -14,7 +14,6 @@ return {
   m.listener "reader" { source = "event-capture", start = "beginning",
     on = { KEPT TYPE = function(e, ctx) ctx:execute("INSERT INTO seen VALUES (?)", e.position) end } },
 }]]
--- A reload that drops a type fences the old worker at once. One that only adds a type lets it keep running.
 local CHANGES = { { name = "replaces a type", kept = "" }, { name = "adds a type", kept = "Old = function() end," } }
 
 dialect.only("postgres", function(database)
@@ -40,13 +39,12 @@ dialect.only("postgres", function(database)
       assert(process.signal(late, "STOP"))
       lock.release()
 
-      local OWNER = "SELECT max(loaded_at) FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER'"
-      local before = app.db:value(OWNER)
       write("New", change.kept)
       local reload = app:start "reload"
-      await.state(host, "the first worker to switch", function() return app.db:value(OWNER) ~= before end)
+      value("SELECT count(*) FROM MOONTIDE_RELEASES WHERE state = 'DEPLOYED'", 2)
       app:append(events)
       await.state(host, "events of the new type", function() return app:count "seen" > 400 end)
+      assert.is_true(reload:alive(), "the reload must wait for the late worker")
       assert(process.signal(late, "CONT"))
       assert.equal(0, reload:wait(60).code, host:err())
       host:signal "TERM"

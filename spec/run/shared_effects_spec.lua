@@ -68,8 +68,8 @@ dialect.each(function(database)
 
     local function runs(ran, name) return select(2, ran:gsub(name, "")) end
 
-    -- Only a group repeats `a` for the sake of `b`. On MySQL, each commits separately.
-    local function assert_grouped(ran) assert.equal(database.oracle and 1 or 2, runs(ran, "a"), ran) end
+    -- Only a group repeats `a` for the sake of `b`. On a server, their statements commit separately.
+    local function assert_grouped(ran) assert.equal(database.name == "sqlite" and 2 or 1, runs(ran, "a"), ran) end
 
     after_each(function() app:close() end)
 

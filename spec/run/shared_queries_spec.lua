@@ -1,4 +1,4 @@
--- Consumers that run queries share one transaction, and see what they would see alone.
+-- The SQL of handlers and triggers has a transaction of its own, so neighbours do not change its result.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -34,7 +34,6 @@ dialect.each(function(database)
   for _, kind in ipairs { "sql_projection", "listener" } do
     describe(kind .. "s that run queries", function()
       local app, host, last
-      local SHARES = (database.oracle or database.jdbc) and 0 or 1 -- there, each commits separately
 
       local function dead_letters()
         local names = {}
@@ -69,9 +68,9 @@ dialect.each(function(database)
 
       after_each(function() app:close() end)
 
-      it("commit together, and each sees the rows of those before it", function()
+      it("commit separately, and each sees the rows of those before it", function()
         start()
-        assert.same({ { a = "0", b = "1", c = "2" }, SHARES }, { append() })
+        assert.same({ { a = "0", b = "1", c = "2" }, 0 }, { append() })
         assert.equal("abc", column("ran").c)
       end)
 
@@ -79,7 +78,7 @@ dialect.each(function(database)
         start()
         local query = "SELECT count(*) AS v FROM CONSUMER_CHECKPOINTS k JOIN CONSUMERS c ON c.id = k.consumer_id \z
           WHERE c.consumer_name = 'c' AND k.position > " .. last
-        assert.same({ { a = "0", b = "1", c = "2" }, SHARES }, { append { a = { query = query } } })
+        assert.same({ { a = "0", b = "1", c = "2" }, 0 }, { append { a = { query = query } } })
       end)
 
       it("charge a handler's error to its consumer alone", function()
@@ -104,7 +103,7 @@ dialect.each(function(database)
       end)
 
       if database.name == "postgres" or database.name == "mysql" then
-        it("release the locks of the others during a slow query, which uses no attempt", function()
+        it("use no attempt for a slow query", function()
           start()
           local sleep = database.name == "postgres" and "length(concat(pg_sleep(1)))" or "SLEEP(1)"
           local slow = { query = ("SELECT 7 + %s AS v"):format(sleep) }
@@ -135,10 +134,6 @@ dialect.each(function(database)
         end)
       end
 
-      it("share beside a name that only contains now", function()
-        start()
-        assert.same({ { a = "0", b = "7", c = "2" }, 1 }, { append { b = { query = "SELECT 7 AS v, 1 AS known" } } })
-      end)
 
       it("see the work of another's deferred trigger", function()
         start("CREATE TABLE notes (n integer)", "CREATE FUNCTION twice() RETURNS trigger LANGUAGE plpgsql AS \z
@@ -148,19 +143,13 @@ dialect.each(function(database)
           { append { a = { first = "INSERT INTO notes VALUES (21)" }, b = { query = "SELECT n AS v FROM notes" } } })
       end)
 
-      it("share beside ordinary routines, triggers and deferred foreign keys", function()
-        start("CREATE TABLE notes (transaction_id integer PRIMARY KEY, local_id integer REFERENCES notes INITIALLY \z
-          DEFERRED)", "CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN UPDATE notes \z
-          SET local_id = NULL; UPDATE notes SET transaction_id = 1; RETURN NULL; END $$",
-          "CREATE TRIGGER touch AFTER INSERT ON seen FOR EACH ROW EXECUTE FUNCTION touch()")
-        assert.same({ { a = "0", b = "1", c = "2" }, 1 }, { append() })
-      end)
-
       it("wait for a locked row alone, without an error in ctx:try or a lost attempt #wide", function()
         start("CREATE TABLE notes (n integer)", "INSERT INTO notes VALUES (7)")
         local held = app.db:hold "BEGIN; SELECT 1 FROM notes FOR UPDATE;"
         finally(function() held.release() end)
-        assert.same({ a = "0", c = "1" }, (append { b = { query = "SELECT n AS v FROM notes FOR UPDATE" } }))
+        assert.error_matches(function() append { b = { query = "SELECT n AS v FROM notes FOR UPDATE" } } end,
+          "'b': canceling statement due to lock timeout")
+        assert.same({ a = "0", c = "1" }, column "saw")
         held.commit()
         held = { release = function() end }
         process.wait_until(function()
@@ -171,4 +160,65 @@ dialect.each(function(database)
       end)
     end)
   end
+end)
+
+dialect.only("postgres", function(database)
+  describe("consumers that only write", function()
+    local app, host
+
+    local function start(declarations, ...)
+      app = application.new { database = database, config = "partitions = 2" }
+      app:write("handlers/all.lua", [[local m = require "moontide"
+        local function writer(name) return m.listener(name) { start = "beginning", on = { Added = function(_, ctx)
+          ctx:execute("INSERT INTO notes (name) VALUES (?)", name) end } } end
+        local function emitter(name) return m.listener(name) { start = "beginning", on = { Added = function(_, ctx)
+          ctx:emit("Seen", {}) end } } end
+        local function keyed(name) return m.projection(name) { on = { Added = function(state, event)
+          state.at = event.position end } } end
+        return { ]] .. declarations .. "}")
+      app:ok("run", "--until-idle")
+      app.db:execute "CREATE TABLE notes (name text, at timestamptz DEFAULT now(), wait text DEFAULT \z
+        current_setting('lock_timeout')); CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS \z
+        $$ BEGIN INSERT INTO notes (name) VALUES (TG_TABLE_NAME); RETURN NULL; END $$"
+      for _, name in ipairs { ... } do
+        app.db:execute(("CREATE TRIGGER note AFTER INSERT ON %s FOR EACH ROW EXECUTE FUNCTION note()"):format(name))
+      end
+      host = testing.host { app = app:file ".", database = app.db.url }
+      app:on_close(function() host:close() end)
+      host.core:live()
+    end
+
+    -- Returns the number of commits on the shared path for the last event.
+    local function append_some()
+      local before
+      for n = 1, 4 do
+        before = host.core:counts()
+        host:append("order", "k" .. n, { type = "Added" })
+        host:run()
+      end
+      return host.core:counts() - before
+    end
+
+    after_each(function() app:close() end)
+
+    for name, case in pairs {
+      statements = { 'writer "a", writer "b"' },
+      ["triggers on read models"] = { 'keyed "a", keyed "b"', "a", "b" },
+      ["triggers on events"] = { 'emitter "a", emitter "b"', "EVENT_CAPTURE_RECORDS" },
+    } do
+      it("give their " .. name .. " their own time, and the lock timeout that they would have alone", function()
+        start(unpack(case))
+        assert.equal(1, append_some())
+        assert.same({ { times = 8, brief = 0 } }, host:query "SELECT count(DISTINCT at) AS times, \z
+          count(*) FILTER (WHERE wait::interval BETWEEN '1 ms' AND '100 ms') AS brief FROM notes")
+      end)
+    end
+
+    it("share a transaction without triggers", function()
+      start 'keyed "a", keyed "b"'
+      append_some()
+      assert.same({ { n = 1 } }, host:query "SELECT count(*) AS n FROM a JOIN b USING (read_model_id) \z
+        WHERE read_model_id = 'k4' AND a.xmin = b.xmin")
+    end)
+  end)
 end)

@@ -87,7 +87,7 @@ dialect.each(function(database)
       wait(function()
         append_to_all()
         await_all()
-        return shared(5)
+        return shared(database.name == "sqlite" and 5 or 4) -- on a server, `rows` commits separately
       end)
     end
 

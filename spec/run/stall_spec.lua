@@ -1,44 +1,39 @@
--- A consumer that is stalled on a host with an older declaration moves to another host. Other consumers stay shared.
+-- A consumer that is stalled on one host moves to another host. Other consumers stay shared.
 -- Tags: #wide
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
+local proxy = require "spec.support.proxy"
 
 local MODELS = [[
 local moontide = require "moontide"
+local on = { ["spec.Put"] = function(state, event) state.n = event.position end }
 return {
-  moontide.projection "models" { on_change = "rebuild", key = function(event) return event.key%s end,
-    on = { ["spec.Put"] = function(state, event) state.n = event.position end } },
+  moontide.source "shop" { database = "shop", layout = "moontide" },
+  moontide.projection "models" { source = "table:shop", on = on },
+  moontide.projection "others" { on = on },
 }
 ]]
-
--- In a file of its own, because a declaration's version covers its whole file.
-local OTHERS = [[
-local moontide = require "moontide"
-return moontide.projection "others" { on = { ["spec.Put"] = function(state, event) state.n = event.position end } }
-]]
+local SHOP = 'return require("moontide").projection "own" { on = { ["spec.Put"] = function() end } }'
 
 -- A long lease: no host dies here, and a pause on a busy machine must not look like death.
-local LEASE = 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
+local CONFIG = 'partitions = 12, poll = { max_interval = "20ms" }, databases = { shop = env "SHOP" }, \z
+  lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
 
-dialect.each(function(database)
+dialect.servers(function(database)
   describe("a consumer that is stalled on one host", function()
-    local app, older, newer
+    local app, shop
 
     before_each(function()
-      app = application.new { database = database,
-        config = 'partitions = 12, workers = 1, poll = { max_interval = "20ms" }, ' .. LEASE,
-        handlers = { ["models.lua"] = MODELS:format "", ["others.lua"] = OTHERS } }
-      app:ok("run", "--until-idle")
+      shop = application.new { database = database, config = 'installation = "shop"', handlers = { ["a.lua"] = SHOP } }
+      app = application.new { database = database, config = CONFIG, handlers = { ["models.lua"] = MODELS } }
     end)
 
-    after_each(function() app:close() end)
-
-    local function said()
-      return older:err() .. (newer and newer:err() or "")
-    end
-
-    local function number(sql) return tonumber(app.db:value(sql)) end
+    after_each(function()
+      app:close()
+      shop:close()
+    end)
 
     -- The number of instances that hold its partitions, once all are held.
     local function holders(consumer)
@@ -47,37 +42,36 @@ dialect.each(function(database)
       return held == "12" and tonumber(by)
     end
 
-    local function append(keys)
+    local function order(keys)
       local list = {}
       for i = 1, keys do list[i] = { aggregate_id = "KEY-" .. i, type = "spec.Put" } end
-      app:append(list)
+      shop:append(list)
+      shop:ok("run", "--until-idle")
     end
 
+    local function start(url) return await.running(app, "run", "--workers", "0", { env = { SHOP = url } }) end
+
     it("releases its partitions there, keeps other consumers', and retries without taking any", function()
-      older = app:start("run", "--workers", "0") -- which does not reload scripts
-      process.wait_until(function() return holders "models" == 1 and holders "others" == 1 end, 30, said)
-      append(30)
-      process.wait_until(function() return number "SELECT count(*) FROM models" == 30 end, 30, said)
-      app:write("handlers/models.lua", MODELS:format ":lower()")
-      newer = app:start "run"
-      process.wait_until(function()
-        return holders "models" == 1 and holders "others" == 2
-          and number "SELECT count(*) FROM PARTITION_MEMBERS WHERE consumer_name = 'models'" == 1
-      end, 30, said)
-      append(40)
-      process.wait_until(function()
-        return number "SELECT count(*) FROM models WHERE read_model_id LIKE 'key-%' OR read_model_id LIKE 'KEY-%'" == 40
-          and number "SELECT count(*) FROM others" == 40
-      end, 30, said)
-      assert.is_nil(app:json("read", "models")[1].key:find "%u")
+      local GENERATIONS = "SELECT sum(generation) FROM PARTITION_OWNERSHIP WHERE consumer_name = 'models'"
+      order(30)
+      local proxied = proxy.start(shop, {})
+      local cut_off = start(proxied.url)
+      await.value(cut_off, app.db, "SELECT count(*) FROM models", 30)
+      local healthy = start(shop.db.url)
+      await.state(healthy, "shared partitions", function() return holders "models" == 2 and holders "others" == 2 end)
+      proxied:leave()
+      await.state(cut_off, "the move", function()
+        return holders "models" == 1 and app:count "PARTITION_MEMBERS WHERE consumer_name = 'models'" == 1
+      end)
+      order(40)
+      await.value(healthy, app.db, "SELECT count(*) FROM models", 40)
       -- longer than the pause before it is tried again
-      local generations = app.db:value "SELECT sum(generation) FROM PARTITION_OWNERSHIP WHERE consumer_name = 'models'"
-      local from = process.now()
+      local generations, from = app.db:value(GENERATIONS), process.now()
       process.wait_until(function() return process.now() - from > 2 end, 10)
-      assert.equal(generations,
-        app.db:value "SELECT sum(generation) FROM PARTITION_OWNERSHIP WHERE consumer_name = 'models'")
-      assert.equal(1, select(2, older:err():gsub("is stalled", "")))
-      for _, host in ipairs { older, newer } do
+      assert.equal(generations, app.db:value(GENERATIONS))
+      assert.equal(2, holders "others")
+      assert.equal(1, await.lines(cut_off, "is stalled"), cut_off:err())
+      for _, host in ipairs { cut_off, healthy } do
         host:signal "TERM"
         assert.equal(0, host:wait(30).code, host:err())
       end

@@ -59,6 +59,14 @@ describe("a service manager", function()
     process.wait_until(function() return heard "STOPPING=1" end, 5, function() return manager:out() end)
   end)
 
+  it("is notified of a reload and of its end", function()
+    local host = app:start("run", { env = { NOTIFY_SOCKET = socket } })
+    await.state(host, "readiness", function() return heard "READY=1" end)
+    host:signal "HUP"
+    await.state(host, "the end of the reload", function() return manager:out():find "RELOADING=1.*READY=1" end)
+    assert.matches("MONOTONIC_USEC=%d+", manager:out())
+  end)
+
   it("hears from a host without workers, except while a handler hangs", function()
     app:configure 'grants = { "os" }, limits = { time = "50ms" }'
     app:write("handlers/p.lua", [[return require("moontide").projection "p" { on = { E = function()

@@ -153,7 +153,7 @@ dialect.servers(function(database)
         refusal = report:moontide("reload").err
         return not (refusal:find "_typo" or refusal:find "has no table") -- PostgreSQL does not name the schema
       end)
-      assert.matches("DECLARATION_CHANGED", refusal)
+      assert.matches("'seen' cannot continue", refusal)
     end)
   end)
 

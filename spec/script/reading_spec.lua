@@ -189,6 +189,7 @@ dialect.only("sqlite", function(database)
         on = { E = function(_, ctx) ctx:execute "INSERT INTO x VALUES (1)" end } }]])
       app:ok("run", "--until-idle")
       app.db:execute "UPDATE CONSUMERS SET shape_digest = 'WDICbasJcJ6wn98tNaUCsJwr', old_digests = TRUE"
+      app.db:execute "DELETE FROM MOONTIDE_RELEASES" -- as after the migration
       app:append { { type = "E" } }
       app:ok("run", "--until-idle")
       assert.equal(1, app:count "x")

@@ -1,9 +1,9 @@
 -- What a reload accepts and refuses, tested in the spec's process.
--- host:reload() does between two batches what a running host does when a file
--- is saved. spec/front/cli/reload_spec.lua tests how a save triggers it.
+-- host:reload() does between two batches what a worker does for `moontide
+-- reload`. spec/front/cli/reload_spec.lua tests how a running host is asked.
 -- Tags: #asan
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local HEAD = [[
 local moontide = require "moontide"
@@ -166,7 +166,7 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
       end)
     end)
 
-    describe("that would halt a consumer", function()
+    describe("that a projection cannot continue with", function()
       local CHANGES = {
         { word = "its source, aggregates or event types", fields = 'aggregates = { "spec.thing" },' },
         { word = "its key or number of partitions", fields = "key = function(event) return event.key:lower() end," },
@@ -178,7 +178,7 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
           added(1)
           save("handlers/totals.lua", totals { fields = change.fields, factor = "10 *" })
           local problem = refused()
-          assert.matches("handlers/totals.lua:3: projection 'totals' would be halted", problem, 1, true)
+          assert.matches("handlers/totals.lua:3: projection 'totals' cannot continue", problem, 1, true)
           assert.matches(change.word, problem, 1, true)
           added(1)
           assert.equal(2, total())
@@ -215,12 +215,12 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
         added(1)
         save("handlers/totals.lua", totals { fields = CHANGES[2].fields, factor = "10 *" })
         refused()
-        rig.app:ok("rebuild", "totals")
-        assert.is_true(reload().changed)
+        rig.app:ok("rebuild", "totals", "--in-place")
+        assert.is_false(reload().changed) -- the rebuild has deployed the files
         rig:run()
         assert.equal(10, total "a")
         rig.host:pause "totals"
-        save("handlers/totals.lua", totals())
+        save("handlers/totals.lua", totals { factor = "2 *" })
         assert.is_true(reload().changed)
         assert.equal("PAUSED", rig:state "totals")
       end)
@@ -242,7 +242,7 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
       open { ["handlers/days.lua"] = DAYS:format "", ["sql/days.sql"] = days() }
       added(1)
       save("sql/days.sql", days ", more INTEGER")
-      assert.matches("handlers/days.lua:3: sql_projection 'days' would be halted", refused(), 1, true)
+      assert.matches("handlers/days.lua:3: sql_projection 'days' cannot continue", refused(), 1, true)
       save("handlers/days.lua", DAYS:format 'on_change = "rebuild",')
       rig:query "DROP TABLE days"
       local report = reload()
@@ -339,7 +339,7 @@ end } }]], ["handlers/lib/factor.lua"] = "return 1" }
       open { ["handlers/totals.lua"] = totals() }
       for i = 1, 4 do rig:append("A" .. i, "spec.Added", { by = 1 }) end
       rig:run()
-      rig.host:rebuild "totals"
+      rig.host:rebuild("totals", { in_place = true })
       save("handlers/totals.lua", totals { factor = "10 *" })
       reload()
       rig:run()

@@ -1,5 +1,5 @@
 -- The setting `strict`: the values that handlers receive, the notes of `check`, and switching it.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local dialect = require "spec.support.dialect"
 
 local json = application.json
@@ -145,7 +145,9 @@ dialect.each(function(database)
         app:ok("run", "--until-idle")
         app:configure(switch[3])
         assert.same({ by_field = "declaration key-code", by_function = "declaration key-code", by_note = "code",
-          by_stream = "code", visit = "key-code", room = switch[1] == "off" and "spelling" or nil }, findings())
+          by_stream = "code", visit = "key-code stranded", room = switch[1] == "off" and "spelling" or nil },
+          findings())
+        app:ok("deploy", "--accept")
         for _, name in ipairs { "by_field", "by_function" } do app:ok("rebuild", name) end
         app:ok("run", "--until-idle")
         assert.equal(switch[4], app:json("read", "by_field")[1].key)

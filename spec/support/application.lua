@@ -18,10 +18,11 @@ Application.__index = Application
 
 --- new(options): `database` (from spec.support.dialect), `config` (the fields
 -- inside of the table that moontide.conf.lua returns), `handlers` (texts by
--- file name). All may be missing.
+-- file name), `continues` (see application.continuing). All may be missing.
 function application.new(options)
   options = options or {}
   local self = setmetatable(folder.new(), Application)
+  self.continues = options.continues
   if options.database then
     self.db = options.database:create(self)
   end
@@ -33,9 +34,21 @@ function application.new(options)
   return self
 end
 
+--- The same module for specs that edit handlers without a rebuild. Each projection gets on_change = "continue".
+application.continuing = setmetatable({ new = function(options)
+  return application.new(setmetatable({ continues = true }, { __index = options }))
+end }, { __index = application })
+
+local function continuing(script)
+  return (script:gsub("(%.[%a_]*projection%f[%W][^{\n]*)(%b{})", function(head, body)
+    return not body:find "on_change" and head .. '{ on_change = "continue",' .. body:sub(2) or nil
+  end))
+end
+
 --- write(name, text): as for any folder. A .sql file is written for SQLite and translated to the database's dialect.
 function Application:write(name, text)
   if self.db and self.db.translate and name:find "%.sql$" then text = self.db.translate(text) end
+  if self.continues and name:find "%.lua$" then text = continuing(text) end
   return folder.class.write(self, name, text)
 end
 

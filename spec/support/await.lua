@@ -1,6 +1,6 @@
 -- Waits for the states of a host.
 --
---   local host = await.running(app, "run", "--workers", "1")
+--   local host = await.running(app, "run", "--watch")
 --   app:write("handlers/totals.lua", changed)
 --   await.reloads(host, app.db, 1)
 --
@@ -22,6 +22,8 @@ ffi.cdef [[
 local AF_UNIX, SOCK_DGRAM, SOCK_NONBLOCK, SOCK_CLOEXEC = 1, 2, 0x800, 0x80000
 local LIMIT = 120 -- seconds
 local JOINED = "SELECT count(*) FROM PARTITION_INSTANCES WHERE instance_id = '%s'"
+local BEHIND = "SELECT count(*) FROM MOONTIDE_WORKERS w JOIN PARTITION_INSTANCES i ON i.instance_id = w.instance_id \z
+  WHERE w.deployment_no < %d"
 
 local await = {}
 
@@ -90,10 +92,11 @@ function await.running(app, ...)
   return await.ready(await.start(app, ...))
 end
 
---- reloads(host, db, count): until the database's only host has switched to new scripts `count` times.
+--- reloads(host, db, count): until `count` deployments have followed the first, and every worker runs the last one.
 function await.reloads(host, db, count)
-  await.state(host, count .. " reloads", function() -- the first row is that of the start
-    return tonumber(db:value "SELECT count(*) FROM SCRIPT_VERSIONS WHERE outcome = 'LIVE'") > count
+  await.state(host, count .. " reloads", function()
+    local current = tonumber(db:value "SELECT max(deployment_no) FROM MOONTIDE_RELEASES WHERE state = 'DEPLOYED'")
+    return current and current > count and db:value(BEHIND:format(current)) == "0"
   end)
 end
 

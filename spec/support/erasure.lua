@@ -1,5 +1,5 @@
 -- Helpers for the specs of `moontide forget`.
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local erasure = {}
 
@@ -20,11 +20,23 @@ function erasure.start(database, more, options)
   return kit.start(database, erasure.PEOPLE .. (more or "") .. "\nreturn all", options)
 end
 
---- Restarts the rig with other declarations besides PEOPLE.
-function erasure.deploy(rig, more)
+--- Deploys other declarations besides PEOPLE by a restart, and applies no event.
+function erasure.restart(rig, more)
   rig:script(erasure.PEOPLE .. more .. "\nreturn all")
   rig:reopen()
+end
+
+--- The same, and applies all events.
+function erasure.deploy(rig, more)
+  erasure.restart(rig, more)
   rig:run()
+end
+
+--- Writes other declarations, and stops the host. Subcommands then use these files without deploying them.
+function erasure.draft(rig, more)
+  rig:script(erasure.PEOPLE .. more .. "\nreturn all")
+  if rig.host then rig.host:close() end
+  rig.host = nil
 end
 
 function erasure.name(rig, customer, name, options)
@@ -40,12 +52,13 @@ function erasure.compact(rig)
   end
 end
 
---- The rows of all tables as text, by table name in lower case.
+--- The rows of all tables as text, by table name in lower case. The binary bundles of the releases are left out.
 function erasure.dump(rig)
   local dump = {}
   for _, name in ipairs(rig.app.db:tables()) do
     local rows = {}
-    for i, row in ipairs(rig.host:query("SELECT * FROM " .. name)) do
+    local columns = name:upper():find "MOONTIDE_RELEASES$" and "deployment_no, digest, changes" or "*"
+    for i, row in ipairs(rig.host:query(("SELECT %s FROM %s"):format(columns, name))) do
       local cells = {}
       for column, value in pairs(row) do cells[#cells + 1] = column .. "=" .. tostring(value) end
       table.sort(cells)

@@ -100,8 +100,8 @@ local ONLY_SQLITE = {
   { "SELECT 'all' AS id, coalesce(sum(yen) / count(*), 0) AS v FROM <table> WHERE :x < 999", "integer" },
   { "SELECT id, rate AS v FROM sales WHERE rate IN (1.000444, 1.004274) AND n % 2 = 1 AND rate / 2 > 0 ORDER BY id",
     "rate" },
-  { "SELECT id, balance / 1e8 AS v FROM orders ORDER BY id", "long", own = true },
-  { "SELECT 'all' AS id, sum(net) / 1e2 AS v FROM orders WHERE net / 1e2 >= :x", own = true },
+  { "SELECT id, balance AS v FROM orders ORDER BY id", "long", own = true },
+  { "SELECT 'all' AS id, sum(net) AS v FROM orders WHERE net >= :x", own = true },
 }
 
 local WORDS = {

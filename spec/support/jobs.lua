@@ -31,9 +31,9 @@ function jobs.rig(database, declarations, settings)
   settings.lease = { duration = "1m" }
   local rig = kit.start(database, jobs.HEAD .. "return {" .. declarations .. "}", settings)
 
-  function rig.declare(text)
+  function rig.declare(text, options)
     rig:script(jobs.HEAD .. "return {" .. text .. "}")
-    rig.host:reload()
+    rig.host:reload(options)
   end
 
   -- "a1" has the key "a".

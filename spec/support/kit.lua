@@ -56,10 +56,11 @@ local t = moontide.types
 function kit.new(options)
   local settings = {}
   for key, value in pairs(options) do settings[key] = value end
-  settings.database, settings.handlers, settings.files = nil, nil, nil
+  settings.database, settings.handlers, settings.files, settings.continues = nil, nil, nil, nil
   settings.partitions = settings.partitions or PARTITIONS
   local self = setmetatable({ settings = settings }, Rig)
-  self.app = application.new { database = options.database, config = "partitions = " .. settings.partitions }
+  self.app = application.new { database = options.database, config = "partitions = " .. settings.partitions,
+    continues = options.continues }
   for name, text in pairs(options.files or {}) do self.app:write(name, self.app.db:ddl(text)) end
   if options.handlers then self:script(options.handlers) end
   local good, problem = pcall(self.open, self)
@@ -76,6 +77,18 @@ function kit.start(database, handlers, options)
   for key, value in pairs(options or {}) do all[key] = value end
   return kit.new(all)
 end
+
+local function continuing(options)
+  local all = { continues = true }
+  for key, value in pairs(options or {}) do all[key] = value end
+  return all
+end
+
+--- The same module with application.continuing.
+kit.continuing = setmetatable({
+  new = function(options) return kit.new(continuing(options)) end,
+  start = function(database, handlers, options) return kit.start(database, handlers, continuing(options)) end,
+}, { __index = kit })
 
 --- script(text): writes handlers/spec.lua; the host loads it on reopen.
 function Rig:script(text)

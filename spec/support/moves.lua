@@ -66,6 +66,14 @@ function moves:run(declarations, code)
   return self.app:expect(code or 0, "run", "--until-idle").err
 end
 
+---Deploys the declarations with --accept, and runs them.
+---@param declarations string
+function moves:accept(declarations)
+  self:write(declarations)
+  self.app:ok("deploy", "--accept")
+  self:run(declarations)
+end
+
 ---Appends eight events for each word, which is TYPE or TYPE:AGGREGATE.
 ---@param words string
 function moves:append(words)
@@ -85,6 +93,12 @@ function moves:apply(declarations, words)
   self:run(declarations)
   self:append(words)
   self:run(declarations)
+end
+
+---Makes every removal of a handler decades old.
+function moves:age()
+  self.app.db:execute [[UPDATE MOONTIDE_STATE SET value = replace(value, '"removed_at":1', '"removed_at":')
+    WHERE kind = 'missed-range']]
 end
 
 ---@param name string

@@ -1,5 +1,5 @@
 -- An application whose source is a table of another program.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local process = require "spec.support.process"
 
 local source = {}

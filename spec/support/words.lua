@@ -159,7 +159,8 @@ local SQLITE_TYPES = {
   integer = "INTEGER", double = "REAL", decimal = "INTEGER", boolean = "INTEGER", bytes = "BLOB",
 }
 
-function sqlite.type_name(_, kind)
+function sqlite.type_name(_, kind, _, scale)
+  if kind == "decimal" and (tonumber(scale) or 0) > 0 then return "REAL" end
   return SQLITE_TYPES[kind] or "TEXT"
 end
 
@@ -192,7 +193,7 @@ end
 -- whether it is unique, sorted, the primary key left out.
 
 function sqlite:columns(name)
-  return self:query(("SELECT name, type FROM pragma_table_info('%s')"):format(name))
+  return self:query(("SELECT name, type FROM pragma_table_xinfo('%s') WHERE name NOT GLOB '*__units'"):format(name))
 end
 
 function sqlite:indexes(name)
@@ -295,7 +296,8 @@ function sqlite.literal(_, kind, text, scale)
   if kind == "bytes" then return ("x'%s'"):format(text) end
   if kind == "decimal" then
     local sign, whole, fraction = text:match "^(-?)(%d+)%.?(%d*)$"
-    return sign .. whole .. fraction .. ("0"):rep(scale - #fraction)
+    local units = sign .. whole .. fraction .. ("0"):rep(scale - #fraction)
+    return scale > 0 and ("(%s / 1e%d)"):format(units, scale) or units
   end
   return quoted(text)
 end

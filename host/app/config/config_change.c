@@ -44,9 +44,10 @@ void config_change_log(struct config_change *change, const struct log *log)
         changed = differs(change->folder, path, content);
     if (changed && !change->logged)
         log_write(log, LOG_WARN, NULL,
-                  "%s has changed: a reload covers only scripts, so restart "
-                  "the host to apply the configuration; only new credentials "
-                  "and added `databases` need no restart",
+                  "%s has changed: a reload covers only scripts, `strict` and "
+                  "the `app` values that are spelled out, so restart the host "
+                  "to apply other settings; only new credentials and added "
+                  "`databases` need no restart",
                   path);
     change->logged = changed;
 }
@@ -91,6 +92,31 @@ static bool load_current(const struct settings *settings, struct settings *now)
            settings_load(
                &(struct settings_source){.config_path = settings->config_path},
                now, &diag) == STATUS_OK;
+}
+
+enum status config_change_load(const struct settings *settings,
+                               struct settings *now, bool *edited,
+                               struct diag *diag)
+{
+    struct text rest = buffer_text(&settings->files), content;
+    struct buffer text = BUFFER_EMPTY, files = BUFFER_EMPTY;
+    const char *path;
+    enum status status = STATUS_OK;
+
+    *edited = settings_files_next(&rest, &path, &content) &&
+              read_other(path, content, &text);
+    if (*edited) {
+        settings_files_add(&files, path, buffer_text(&text));
+        buffer_append_text(&files, rest);
+        status = settings_load(
+            &(struct settings_source){.config_path = path,
+                                      .files = buffer_text(&files),
+                                      .database = settings->database},
+            now, diag);
+    }
+    buffer_free(&text);
+    buffer_free(&files);
+    return status;
 }
 
 const char *config_change_database(const struct settings *settings,

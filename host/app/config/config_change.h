@@ -1,6 +1,6 @@
 /*
  * Config change -- warns when the configuration on disk differs from the one
- * that the host runs with, because a reload covers only scripts.
+ * that the host runs with, and reads the parts that need no restart.
  */
 #ifndef HOST_APP_CONFIG_CONFIG_CHANGE_H
 #define HOST_APP_CONFIG_CONFIG_CHANGE_H
@@ -16,6 +16,12 @@ struct config_change {
 
 /** Warns once if the configuration file, or a file that it read, differs. */
 void config_change_log(struct config_change *change, const struct log *log);
+
+/** Sets *edited if the configuration file has changed. On OK, *now then has its
+ * settings, which the caller frees. */
+enum status config_change_load(const struct settings *settings,
+                               struct settings *now, bool *edited,
+                               struct diag *diag) MUST_CHECK;
 
 /** Gives a database URL of the settings the credentials that its secret file
  * has now. Any other change of the URL needs a restart. */

@@ -176,8 +176,10 @@ static void names_come_from(struct load *load)
 
 static void resolve_database(struct load *load)
 {
+    const char *file = db_url_file(load->settings->database);
     struct buffer url = BUFFER_EMPTY;
 
+    load->settings->database_is_relative = file != NULL && file[0] != '/';
     if (load->folder == NULL)
         return;
     db_url_resolve(load->settings->database, load->folder, &url);
@@ -308,6 +310,7 @@ static enum status take_file(struct load *load, struct diag *diag)
         .read = settings_files_read,
         .arg = &load->settings->files,
         .unset = &load->settings->unset_variables,
+        .spelled = &load->settings->inputs.spelled,
     };
     struct buffer source = BUFFER_EMPTY;
     enum status status = settings_files_read(reader.arg, path, &source, diag);
@@ -469,6 +472,7 @@ static void add_credentials(struct settings *settings)
         secrets_add(secrets, text_of(settings->admin.tokens[i].secret),
                     SECRETS_MIN_GUESSED);
     secrets_add(secrets, text_of(settings->admin.token), SECRETS_MIN_GUESSED);
+    secrets_add(secrets, text_of(settings->deploy_key), SECRETS_MIN_GUESSED);
 }
 
 /* Ends a load; on failure the settings are freed. */
@@ -590,6 +594,7 @@ void settings_free(struct settings *settings)
     free_list(settings->inputs.modules);
     secrets_free(settings->inputs.secrets);
     mem_free(settings->inputs.config);
+    mem_free(settings->inputs.spelled);
     free_list(settings->http_allow);
     free_list(settings->admin.cors_origins);
     mem_free(settings->http_ca);
@@ -598,6 +603,8 @@ void settings_free(struct settings *settings)
     buffer_free(&settings->files);
     mem_free(settings->database);
     mem_free(settings->scripts);
+    mem_free(settings->application);
+    mem_free(settings->deploy_key);
     mem_free(settings->notify_url);
     mem_free(settings->installation);
     names_free(&settings->names);

@@ -18,6 +18,13 @@
 
 struct lua_State;
 
+/** The changes on disk that `run` deploys by itself. */
+enum settings_watch {
+    SETTINGS_WATCH_NOTHING,
+    SETTINGS_WATCH_LINKS,
+    SETTINGS_WATCH_SAVES,
+};
+
 /**
  * The caller owns the settings and frees them with settings_free. Strings are
  * copies. Never move or copy the struct, because `names` points into itself.
@@ -29,7 +36,10 @@ struct settings {
     /* names for which `env` returned nil; NULL-terminated, or NULL */
     char **unset_variables;
     char *database;
+    bool database_is_relative; /* it was given as a relative path */
     char *scripts;
+    char *application;
+    char *deploy_key; /* "": releases are not signed */
     int partitions;
     int workers; /* processes; 0: run in this process */
     int batch;
@@ -38,10 +48,10 @@ struct settings {
     int64_t lease_duration_us;  /* time without a heartbeat until expiry */
     int64_t lease_heartbeat_us; /* interval between heartbeats */
     int64_t lease_rebalance_us; /* interval between rebalancing checks */
-    bool reload_watch;
+    enum settings_watch reload_watch;
     int64_t reload_settle_us;
     int64_t deploy_abandon_after_us; /* 0: never */
-    int64_t deploy_keep_missed_us;   /* 0: nothing is recorded */
+    int64_t deploy_keep_missed_us;   /* negative: no dead letters */
     int64_t limit_time_us;
     int64_t limit_memory;
     int64_t limit_payload;

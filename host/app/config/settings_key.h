@@ -12,6 +12,7 @@
 
 enum settings_kind {
     SETTINGS_TEXT,     /* char *, not empty */
+    SETTINGS_NAME,     /* char *, not empty, without special characters */
     SETTINGS_DATABASE, /* char *, a URL, not empty */
     SETTINGS_NOTIFY,   /* char *, a URL, may be empty */
     SETTINGS_PREFIX,   /* text, may be empty */
@@ -23,6 +24,7 @@ enum settings_kind {
     SETTINGS_DURATION, /* int64_t, microseconds */
     SETTINGS_SIZE,     /* int64_t, bytes */
     SETTINGS_BOOLEAN,  /* bool */
+    SETTINGS_WATCH,    /* enum settings_watch */
     SETTINGS_LIST,     /* char **, NULL-terminated */
     SETTINGS_LEVEL,    /* enum log_level */
     SETTINGS_FORMAT,   /* enum log_format */
@@ -35,7 +37,7 @@ struct settings_key {
     size_t target;        /* offset in struct settings */
     const char *fallback; /* the default, as text; NULL: computed later */
     bool or_none;         /* "none" is stored as 0 */
-    int64_t min, max;     /* limits of a number, in its stored unit */
+    int64_t min, max;     /* limits of a length, or of a stored number */
     const char *allowed;  /* for the message: "a whole number from 1 to 9" */
     const char *doc;
 };

@@ -146,6 +146,19 @@ static bool read_boolean(const struct table_entry *entry, bool loose,
            text_equal(entry->string, TEXT_LITERAL("0"));
 }
 
+static bool read_watch(const struct table_entry *entry, bool loose,
+                       enum settings_watch *watch)
+{
+    bool saves;
+
+    *watch = SETTINGS_WATCH_LINKS;
+    if (!read_boolean(entry, loose, &saves))
+        return entry->kind == TABLE_STRING &&
+               text_equal(entry->string, TEXT_LITERAL("links"));
+    *watch = saves ? SETTINGS_WATCH_SAVES : SETTINGS_WATCH_NOTHING;
+    return true;
+}
+
 static void free_list(char **list)
 {
     for (size_t i = 0; list != NULL && list[i] != NULL; i++)
@@ -163,6 +176,17 @@ static void set_list(const struct table_entry *entry, char ***target)
     *target = list;
 }
 
+static bool is_valid_text(const struct settings_key *key, struct text text)
+{
+    if (key->kind == SETTINGS_DATABASE || key->kind == SETTINGS_NOTIFY)
+        return db_url_dialect(text.data) != NULL;
+    if (key->kind == SETTINGS_NAME)
+        return (int64_t)text.len <= key->max &&
+               strspn(text.data, "abcdefghijklmnopqrstuvwxyz0123456789._-"
+                                 "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == text.len;
+    return (int64_t)text.len >= key->min;
+}
+
 static bool set_text(const struct settings_key *key,
                      const struct table_entry *entry, char **target)
 {
@@ -174,8 +198,7 @@ static bool set_text(const struct settings_key *key,
     if (entry->kind != TABLE_STRING || (entry->string.len == 0 && !empty) ||
         memchr(entry->string.data, '\0', entry->string.len) != NULL)
         return false;
-    if (key->kind != SETTINGS_TEXT && !optional && !empty &&
-        db_url_dialect(entry->string.data) == NULL)
+    if (!empty && !is_valid_text(key, entry->string))
         return false;
     mem_free(*target);
     *target = mem_copy_text(entry->string.data, entry->string.len);
@@ -197,6 +220,7 @@ static bool set_value(const struct settings_key *key,
     }
     switch (key->kind) {
     case SETTINGS_TEXT:
+    case SETTINGS_NAME:
     case SETTINGS_DATABASE:
     case SETTINGS_NOTIFY:
     case SETTINGS_OPTIONAL:
@@ -231,6 +255,8 @@ static bool set_value(const struct settings_key *key,
         return true;
     case SETTINGS_BOOLEAN:
         return read_boolean(entry, loose, target);
+    case SETTINGS_WATCH:
+        return read_watch(entry, loose, target);
     case SETTINGS_LIST:
         if (entry->kind != TABLE_LIST)
             return false;
@@ -273,7 +299,8 @@ void settings_value_write(const struct settings_key *key,
     else if (key != NULL && key->kind == SETTINGS_NUMBER &&
              read_number(entry, true, &real))
         buffer_printf(out, "%.15g", real);
-    else if (key != NULL && key->kind == SETTINGS_BOOLEAN &&
+    else if (key != NULL &&
+             (key->kind == SETTINGS_BOOLEAN || key->kind == SETTINGS_WATCH) &&
              read_boolean(entry, true, &boolean))
         buffer_append_string(out, boolean ? "true" : "false");
     else

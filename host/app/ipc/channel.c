@@ -4,7 +4,6 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <limits.h>
 #include <poll.h>
 #include <sys/socket.h>
 
@@ -14,25 +13,31 @@ struct channel_rule {
     enum channel_side from;
     int64_t min, max; /* bounds of the message's number */
     size_t text_max;
+    bool binary; /* the text need not be UTF-8 */
 };
 
 static const struct channel_rule rules[] = {
-    {CHANNEL_READY, CHANNEL_WORKER, 0, INT_MAX, 4096},
+    {CHANNEL_READY, CHANNEL_WORKER, 0, 0, 4096, false},
     {CHANNEL_FAILED, CHANNEL_WORKER, STATUS_STOPPED, STATUS_CONFLICT,
-     DIAG_MESSAGE_SIZE},
-    {CHANNEL_STOPPED, CHANNEL_WORKER, 0, 0, 0},
-    {CHANNEL_SWITCHED, CHANNEL_WORKER, 0, 1, CHANNEL_TEXT_MAX},
-    {CHANNEL_KEPT, CHANNEL_WORKER, STATUS_STOPPED, STATUS_CONFLICT,
-     CHANNEL_TEXT_MAX},
-    {CHANNEL_LOADED, CHANNEL_WORKER, 0, 0, 0},
+     DIAG_MESSAGE_SIZE, false},
+    {CHANNEL_STOPPED, CHANNEL_WORKER, 0, 0, 0, false},
+    {CHANNEL_RELEASE, CHANNEL_WORKER, 0, 0, sizeof(struct channel_report),
+     true},
+    {CHANNEL_OUTCOME, CHANNEL_WORKER, STATUS_STOPPED, STATUS_OK,
+     CHANNEL_TEXT_MAX, false},
+    {CHANNEL_LOADED, CHANNEL_WORKER, 0, 0, 0, false},
     {CHANNEL_ERROR, CHANNEL_WORKER, STATUS_STOPPED, STATUS_CONFLICT,
-     DIAG_MESSAGE_SIZE},
-    {CHANNEL_WELL, CHANNEL_WORKER, 0, 0, 0},
-    {CHANNEL_WROTE, CHANNEL_WORKER, 0, HIGH_WATER_MARK_ALL, 0},
-    {CHANNEL_STOP, CHANNEL_SUPERVISOR, 0, 0, 0},
-    {CHANNEL_WAKE, CHANNEL_SUPERVISOR, 0, HIGH_WATER_MARK_ALL, 0},
-    {CHANNEL_SWITCH, CHANNEL_SUPERVISOR, 0, CHANNEL_SWITCH_ALL,
-     CHANNEL_TEXT_MAX},
+     DIAG_MESSAGE_SIZE, false},
+    {CHANNEL_WELL, CHANNEL_WORKER, 0, 0, 0, false},
+    {CHANNEL_WROTE, CHANNEL_WORKER, 0, HIGH_WATER_MARK_ALL, 0, false},
+    {CHANNEL_STOP, CHANNEL_SUPERVISOR, 0, 0, 0, false},
+    {CHANNEL_WAKE, CHANNEL_SUPERVISOR, 0, HIGH_WATER_MARK_ALL, 0, false},
+    {CHANNEL_POLL, CHANNEL_SUPERVISOR, 0, 0, 0, false},
+    {CHANNEL_HAD, CHANNEL_SUPERVISOR, 0, 0, CHANNEL_BUNDLE_MAX, true},
+    {CHANNEL_NOTE, CHANNEL_SUPERVISOR, 0, 1, DIAG_MESSAGE_SIZE, false},
+    {CHANNEL_FILES, CHANNEL_SUPERVISOR, -1, INT64_MAX, CHANNEL_BUNDLE_MAX,
+     true},
+    {CHANNEL_RELOAD, CHANNEL_SUPERVISOR, 0, 1, CHANNEL_BUNDLE_MAX, true},
 };
 
 static const struct channel_rule *rule_of(int type)
@@ -163,7 +168,7 @@ static enum status read_body(const char *body, size_t len,
             "a message of type %d with %zu bytes of text, where %zu "
             "are allowed",
             type, text.len, rule->text_max);
-    if (!text_utf8_valid(text))
+    if (!rule->binary && !text_utf8_valid(text))
         return diag_set(diag, STATUS_INVALID,
                         "a message of type %d whose text is not UTF-8", type);
     *message = (struct channel_message){rule->type, number, text};
@@ -175,6 +180,8 @@ enum status channel_reader_next(struct channel_reader *reader,
                                 struct channel_message *message, bool *found,
                                 struct diag *diag)
 {
+    const size_t text_max = from == CHANNEL_WORKER ? CHANNEL_TEXT_MAX
+                                                   : CHANNEL_BUNDLE_MAX;
     size_t left = reader->bytes.len - reader->start;
     const char *at;
     size_t len;
@@ -184,7 +191,7 @@ enum status channel_reader_next(struct channel_reader *reader,
         return STATUS_OK;
     at = reader->bytes.data + reader->start;
     len = (size_t)get_integer(at, CHANNEL_HEAD);
-    if (len < CHANNEL_BODY_MIN || len > CHANNEL_BODY_MIN + CHANNEL_TEXT_MAX)
+    if (len < CHANNEL_BODY_MIN || len > CHANNEL_BODY_MIN + text_max)
         return diag_set(diag, STATUS_INVALID, "a message of %zu bytes", len);
     if (left - CHANNEL_HEAD < len)
         return STATUS_OK;
@@ -197,4 +204,39 @@ void channel_reader_free(struct channel_reader *reader)
 {
     buffer_free(&reader->bytes);
     reader->start = 0;
+}
+
+/* --- texts --------------------------------------------------------------- */
+
+void channel_add_field(struct buffer *text, struct text field)
+{
+    buffer_append_text(text, field);
+    buffer_append_char(text, '\0');
+}
+
+struct text channel_field(struct text *rest)
+{
+    const struct text field = {
+        rest->data, rest->len > 0 ? strnlen(rest->data, rest->len) : 0};
+    const size_t taken = field.len < rest->len ? field.len + 1 : field.len;
+
+    if (taken > 0)
+        *rest = (struct text){rest->data + taken, rest->len - taken};
+    return field;
+}
+
+#define TERMINATE(array) ((array)[sizeof(array) - 1] = '\0')
+
+void channel_report_read(struct text text, struct channel_report *report)
+{
+    assert(text.len <= sizeof(*report));
+    *report = (struct channel_report){.number = 0};
+    memcpy(report, text.data, text.len);
+    TERMINATE(report->id);
+    TERMINATE(report->offer);
+    TERMINATE(report->digest);
+    TERMINATE(report->files);
+    TERMINATE(report->standby);
+    TERMINATE(report->refusal);
+    TERMINATE(report->code);
 }

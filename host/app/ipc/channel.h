@@ -11,8 +11,10 @@
 #define HOST_APP_IPC_CHANNEL_H
 
 #include "base/buffer.h"
+#include "base/digest.h"
 #include "base/status.h"
 #include "base/text.h"
+#include "base/uuid.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -22,14 +24,13 @@ enum channel_side { CHANNEL_SUPERVISOR, CHANNEL_WORKER };
 enum channel_type {
     /* Sent by a worker. Each comment gives the meaning and, after the
      * semicolon, the contents of the message's number and text. */
-    CHANNEL_READY = 1,   /* running; consumer count, masked database URL */
+    CHANNEL_READY = 1,   /* running; 0, masked database URL */
     CHANNEL_FAILED = 2,  /* exiting; enum status, reason */
     CHANNEL_STOPPED = 3, /* released everything and is exiting */
-    /* The worker runs the ordered scripts. The number is 1 if unchanged scripts
-     * took consumers back from a later deployment. The text is a line with
-     * the plan as JSON, the version, and a note for the operator. */
-    CHANNEL_SWITCHED = 4,
-    CHANNEL_KEPT = 5,   /* kept the old scripts; enum status, plan, reason */
+    CHANNEL_RELEASE = 4, /* its release has changed; 0, struct channel_report */
+    /* A reload has ended; enum status. The fields are "switched" or nothing,
+     * the changes or the error, and the plan as JSON. */
+    CHANNEL_OUTCOME = 5,
     CHANNEL_LOADED = 6, /* a script check succeeded */
     CHANNEL_ERROR = 7,  /* database unavailable; enum status, reason */
     CHANNEL_WELL = 8,   /* database available again */
@@ -37,31 +38,36 @@ enum channel_type {
     /* From the supervisor. */
     CHANNEL_STOP = 16, /* finish the current batch and exit */
     CHANNEL_WAKE = 17, /* poll now; the set of marks that have moved */
-    /*
-     * Switch to a script version. The number holds enum channel_switch flags
-     * (first worker to switch, accept changed declarations), and the text is
-     * the version's place in the script store. In the message to the first
-     * worker, the instance ids of all workers follow, one per line.
-     */
-    CHANNEL_SWITCH = 18,
+    CHANNEL_POLL = 18, /* read the releases now */
+    CHANNEL_HAD = 19,  /* the host has had these files; 0, their digests */
+    CHANNEL_NOTE = 20, /* other files; 1 if they wait, why they were refused */
+    /* The host's files; `since` of struct candidate. The fields are the host's
+     * id, the digest and the bundle. A worker waits for it before it starts. */
+    CHANNEL_FILES = 21,
+    CHANNEL_RELOAD = 22, /* deploy; 1 for --accept, the bundle */
 };
 
-enum channel_switch {
-    CHANNEL_SWITCH_FIRST = 1 << 0,
-    CHANNEL_SWITCH_ACCEPT = 1 << 1,
-    CHANNEL_SWITCH_AGAIN = 1 << 2, /* the scripts are unchanged */
-    CHANNEL_SWITCH_ALL = CHANNEL_SWITCH_FIRST | CHANNEL_SWITCH_ACCEPT |
-                         CHANNEL_SWITCH_AGAIN,
-};
-
-#define CHANNEL_HEAD     4
-#define CHANNEL_BODY_MIN 9 /* type and number */
-#define CHANNEL_TEXT_MAX (64 * 1024)
+#define CHANNEL_HEAD       4
+#define CHANNEL_BODY_MIN   9           /* type and number */
+#define CHANNEL_TEXT_MAX   (64 * 1024) /* from a worker */
+#define CHANNEL_BUNDLE_MAX (512 * 1024 * 1024)
 
 struct channel_message {
     enum channel_type type;
     int64_t number;
-    struct text text; /* UTF-8 */
+    struct text text; /* UTF-8, unless it is a bundle or a report */
+};
+
+/** See struct host_release_report. A missing text is empty. */
+struct channel_report {
+    int64_t number, since;
+    size_t consumers;
+    size_t readers; /* the consumers that read a topic */
+    int ready;
+    char id[UUID_TEXT_LEN + 1], offer[UUID_TEXT_LEN + 1];
+    char digest[DIGEST_LEN + 1], files[DIGEST_LEN + 1];
+    char standby[DIAG_MESSAGE_SIZE], refusal[DIAG_MESSAGE_SIZE];
+    char code[32]; /* of the refusal */
 };
 
 /** Received bytes that are not parsed yet. Starts as all zeros. */
@@ -97,5 +103,14 @@ enum status channel_reader_next(struct channel_reader *reader,
                                 struct diag *diag) MUST_CHECK;
 
 void channel_reader_free(struct channel_reader *reader);
+
+/** Fields end with a zero byte. Only the last one of a text may contain such
+ * bytes, and it has no end mark. */
+void channel_add_field(struct buffer *text, struct text field);
+/** Removes the first field from `rest`. */
+struct text channel_field(struct text *rest);
+
+/** Reads the text of a CHANNEL_RELEASE, and terminates its strings. */
+void channel_report_read(struct text text, struct channel_report *report);
 
 #endif

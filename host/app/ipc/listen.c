@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <netdb.h>
+#include <sched.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -154,4 +155,27 @@ void admin_listener_close(struct admin_listener *listener)
         close(listener->fd);
     buffer_free(&listener->url);
     buffer_free(&listener->file);
+}
+
+void admin_shared_write(struct admin_shared *shared,
+                        const struct admin_release *release)
+{
+    shared->generation++;
+    atomic_thread_fence(memory_order_release);
+    shared->release = *release;
+    shared->generation++;
+}
+
+unsigned admin_shared_read(struct admin_shared *shared,
+                           struct admin_release *release)
+{
+    for (;;) {
+        const unsigned generation = shared->generation;
+
+        *release = shared->release;
+        atomic_thread_fence(memory_order_acquire);
+        if (generation % 2 == 0 && generation == shared->generation)
+            return generation;
+        sched_yield();
+    }
 }

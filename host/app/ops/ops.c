@@ -1,5 +1,6 @@
 #include "app/ops/ops.h"
 
+#include "model/event_correction.h"
 #include "store/topic/event_page.h"
 
 #include <assert.h>
@@ -42,6 +43,8 @@ static void add_declarations(struct op_call *call, const struct script *script)
     call->env.applies_all = applies_all;
     call->env.rebuilds = rebuilds;
     call->env.store_filters = filters;
+    call->env.corrections = event_correction_digests(
+        script_event_types(script));
 }
 
 enum status op_run(struct op_call *call, const struct op_context *context,

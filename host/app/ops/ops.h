@@ -68,6 +68,7 @@ enum op_need {
     OP_STOPPABLE = 1 << 3,    /* checks the stop flag between transactions */
     OP_LOCAL = 1 << 4,        /* has no HTTP route */
     OP_BULK = 1 << 5, /* its HTTP body may be as large as admin.max_body */
+    OP_NEXT_SCRIPTS = 1 << 6, /* its subcommand judges the local files */
 };
 
 struct op_call;

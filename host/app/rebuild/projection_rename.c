@@ -246,23 +246,26 @@ static enum status check_topic(struct application *app, const struct rename *r,
                     topic, topic);
 }
 
-static enum status check(struct application *app, struct rename *r,
+/* A deployment drops a kept table after its `plan`. */
+static enum status check(struct application *app, struct rename *r, bool plans,
                          struct arena *arena, struct diag *diag)
 {
     struct shadow shadow = shadow_step_of(app, r->former);
     enum status status = shadow_read(&shadow, diag);
 
     if (status == STATUS_OK && compare(r).verdict == FINGERPRINT_CHANGED)
-        status = diag_set(diag, STATUS_REFUSED,
-                          "its sources, key, fields or tables changed too; "
-                          "deploy the new name "
-                          "first, and the other changes afterwards");
-    if (status == STATUS_OK && shadow.phase != SHADOW_NONE)
         status = diag_set(
             diag, STATUS_REFUSED,
-            "it has the second table of a side-by-side rebuild; with the "
-            "previous "
-            "scripts, run `moontide rebuild %s` with --finish or --cancel",
+            "its sources, key, fields, tables or code changed too; "
+            "deploy the new name "
+            "first, and the other changes afterwards");
+    if (status == STATUS_OK && shadow.phase != SHADOW_NONE &&
+        (!plans || shadow.phase == SHADOW_BUILDING ||
+         shadow.phase == SHADOW_DROPPING))
+        status = diag_set(
+            diag, STATUS_REFUSED,
+            "it is being rebuilt side by side; wait for the switch, or run "
+            "`moontide rebuild %s --cancel` with the previous scripts",
             r->former);
     shadow_free(&shadow);
     if (status == STATUS_OK)
@@ -285,7 +288,7 @@ projection_rename_stored(struct application *app, const struct script *script,
     enum status status = plan(app, script, &r, arena, diag);
 
     if (status == STATUS_OK && r.former != NULL)
-        status = check(app, &r, arena, diag);
+        status = check(app, &r, true, arena, diag);
     *stored = r.before;
     return status;
 }
@@ -329,7 +332,6 @@ static enum status move(struct application *app, const struct rename *r,
         {SQL_RENAME_CHECKPOINTS, {r->row.id, id}},
         {SQL_RENAME_UNDELIVERED, {r->row.id, id}},
         {SQL_RENAME_SKIPPED, {r->row.id, id}},
-        {SQL_OWNER_DELETE, {r->row.id}},
         {SQL_UNSUBSCRIBE_CONSUMER, {r->row.id}},
         {SQL_UNSUBSCRIBE_LEASES, {CONSUMER_TYPE_PROJECTION, from}},
         {SQL_EPOCHS_CLEAR, {to}},
@@ -337,6 +339,8 @@ static enum status move(struct application *app, const struct rename *r,
         {SQL_RENAME_SOURCE_CHECKPOINTS, {from_topic, to_topic}},
         {SQL_RENAME_SOURCE_UNDELIVERED, {from_topic, to_topic}},
         {SQL_RENAME_SOURCE_SKIPPED, {from_topic, to_topic}},
+        {SQL_RENAME_REPLAY_SKIPS, {from, to}},
+        {SQL_RENAME_SOURCE_REPLAY_SKIPS, {from_topic, to_topic}},
         {SQL_READ_MODEL_TOPIC_CLEAR, {to}},
         {SQL_RENAME_TOPIC, {from, to}},
         {SQL_RENAME_TOPIC_MESSAGES, {from, to}},
@@ -394,7 +398,7 @@ static enum status prepare(struct projection_renames *all, struct diag *diag)
         if (status == STATUS_OK && r->former != NULL)
             status = i < all->count
                          ? checkpoint_lock_all(app->db, r->row.id, diag)
-                         : check(app, r, &all->arena, diag);
+                         : check(app, r, false, &all->arena, diag);
     }
     return status;
 }

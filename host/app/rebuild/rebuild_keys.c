@@ -2,15 +2,16 @@
 
 #include "app/archived_reads.h"
 #include "app/rebuild/key_reader.h"
+#include "app/rebuild/rebuild_skips.h"
 #include "base/hash.h"
 #include "base/sizes.h"
 #include "engine/core/recorded.h"
 #include "engine/rows/code_note.h"
 #include "engine/rows/hole.h"
 #include "engine/rows/lost_history.h"
-#include "model/event_correction.h"
 #include "model/handler_unit.h"
 #include "model/projection/projection_replace.h"
+#include "model/projection/read_model.h"
 #include "sql_statements.h"
 #include "store/source/source.h"
 #include "store/topic/models/compaction.h"
@@ -26,8 +27,6 @@ struct repair {
     size_t nkeys;
     bool *partitions; /* whether a partition has one of the keys */
     struct projection_fold fold;
-    struct projection_step *steps;
-    size_t nsteps;
 };
 
 /* The replay of one source. */
@@ -50,13 +49,16 @@ struct pass {
 
 /* Refuses the rebuild after the declaration has changed. That would mix read
  * models of two declarations, which the halt at startup exists to prevent. */
-static enum status refuse_change(const struct consumer *c, struct diag *diag)
+static enum status refuse_change(const struct repair *r, struct diag *diag)
 {
+    const struct consumer *c = r->consumer;
     struct fingerprint_change change = fingerprint_compare(
         &c->row.fingerprint, c->declaration.fingerprint);
     struct buffer what = BUFFER_EMPTY;
 
-    if (change.verdict != FINGERPRINT_CHANGED)
+    /* A rebuild of all keys follows such new code. */
+    if (change.verdict != FINGERPRINT_CHANGED ||
+        (r->declaration->follows_code && fingerprint_is_code_only(&change)))
         return STATUS_OK;
     fingerprint_describe(&change, &what);
     (void)diag_set(diag, STATUS_REFUSED,
@@ -151,7 +153,7 @@ static enum status prepare_source(struct pass *p, struct diag *diag)
     for (int i = 0; i < p->checkpoints.partitions; i++)
         if (r->partitions[i] && p->checkpoints.position[i] > p->reader.upto)
             p->reader.upto = p->checkpoints.position[i];
-    status = refuse_change(r->consumer, diag);
+    status = refuse_change(r, diag);
     if (status == STATUS_OK)
         status = refuse_gap(r, source, diag);
     /* Compaction must not delete a replayed state before its retraction. */
@@ -160,7 +162,8 @@ static enum status prepare_source(struct pass *p, struct diag *diag)
         status = compaction_hold_take(app->db, &app->settings->names, id,
                                       source, diag);
     if (status == STATUS_OK)
-        status = skips_read(app->db, id, source, 0, INT64_MAX, &p->skips, diag);
+        status = rebuild_skips_read(app, p->reader.declaration, &p->skips,
+                                    diag);
     if (status == STATUS_OK && p->lock.undelivered)
         status = clear_undelivered(r, source, diag);
     return status == STATUS_OK ? read_holes(p, diag) : status;
@@ -211,30 +214,6 @@ static bool has_passed(const struct pass *p, const struct message *message,
            !holes_contain(p->holes, p->nholes, message->position, partition);
 }
 
-/* A correction takes precedence, because the skip was of the wrong event. `key`
- * is as in skips_hold. */
-static bool is_left_out(const struct pass *p, const struct message *message,
-                        struct text key)
-{
-    return skips_hold(&p->skips, message->position, key) &&
-           event_correction_find(p->repair->fold.handler.event_types,
-                                 message->type, &message->id) == NULL;
-}
-
-/* Other replays of the key must now include the message too. */
-static enum status end_skip(const struct pass *p, const struct unit *unit,
-                            struct diag *diag)
-{
-    const struct repair *r = p->repair;
-
-    return db_execute(r->app->db,
-                      SQL(SKIPPED_DELETE_KEY, db_string(r->consumer->row.id),
-                          db_string(p->reader.declaration->source),
-                          db_integer(unit->message->position),
-                          db_text_value(unit->key)),
-                      NULL, diag);
-}
-
 static enum status add_units(struct pass *p, const struct message *message,
                              struct diag *diag)
 {
@@ -247,7 +226,7 @@ static enum status add_units(struct pass *p, const struct message *message,
              has_passed(p, message, keyless.partition)))
         keyless.partition++;
     if (keyless.partition == p->checkpoints.partitions ||
-        is_left_out(p, message, TEXT_NONE))
+        skips_hold(&p->skips, message->position, TEXT_NONE))
         return STATUS_OK;
     status = key_reader_keys(&p->reader, message, &failure, diag);
     if (status != STATUS_FAILED)
@@ -259,38 +238,15 @@ static enum status add_units(struct pass *p, const struct message *message,
         (long long)message->position);
 }
 
-static bool keeps_steps(const struct repair *r)
-{
-    return r->order->recreates && r->declaration->every_change;
-}
-
-static void add_step(struct repair *r, bool existed)
-{
-    const struct folded *model = r->fold.models;
-
-    if (!model->present && !existed)
-        return;
-    r->steps = arena_grow(&r->arena, r->steps, r->nsteps, sizeof(*r->steps));
-    r->steps[r->nsteps++] = (struct projection_step){
-        .state = arena_copy(&r->arena, buffer_text(&model->state)),
-        .metadata = arena_copy(&r->arena, buffer_text(&model->metadata)),
-        .cascade_depth = model->cascade_depth,
-        .deleted = !model->present,
-    };
-}
-
 static enum status apply_alone(struct pass *p, const struct unit *unit,
                                struct diag *diag)
 {
     struct repair *r = p->repair;
-    bool existed = r->fold.models[unit->origin].present;
     struct failure failure;
     enum status status = projection_fold_apply(&r->fold, p->reader.declaration,
                                                unit, 1, &failure, diag);
 
     r->result->messages += status == STATUS_OK;
-    if (status == STATUS_OK && keeps_steps(r))
-        add_step(r, existed);
     if (status != STATUS_FAILED)
         return status;
     if (skip_failed(p, unit, &failure))
@@ -309,18 +265,15 @@ static enum status apply_units(struct pass *p, const struct unit *units,
 {
     struct repair *r = p->repair;
     struct failure failure;
-    enum status status;
+    enum status status = projection_fold_apply(&r->fold, p->reader.declaration,
+                                               units, count, &failure, diag);
 
-    if (!keeps_steps(r)) {
-        status = projection_fold_apply(&r->fold, p->reader.declaration, units,
-                                       count, &failure, diag);
-        r->result->messages += status == STATUS_OK ? (int64_t)count : 0;
-        if (status != STATUS_FAILED)
-            return status;
-        if (r->fold.aborted)
-            return diag_set(diag, status, "a handler's query failed: %s",
-                            failure.reason);
-    }
+    r->result->messages += status == STATUS_OK ? (int64_t)count : 0;
+    if (status != STATUS_FAILED)
+        return status;
+    if (r->fold.aborted)
+        return diag_set(diag, status, "a handler's query failed: %s",
+                        failure.reason);
     status = STATUS_OK;
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = apply_alone(p, &units[i], diag);
@@ -341,12 +294,10 @@ static enum status replay_page(struct pass *p, struct diag *diag)
 
         if (!has_passed(p, unit.message, unit.partition))
             continue;
-        if (is_left_out(p, unit.message, unit.key)) {
+        if (skips_hold(&p->skips, unit.message->position, unit.key)) {
             p->repair->result->left_out++;
             continue;
         }
-        if (skips_hold(&p->skips, unit.message->position, unit.key))
-            status = end_skip(p, &unit, diag);
         reader->units[count++] = unit;
     }
     if (status != STATUS_OK || count == 0)
@@ -386,18 +337,17 @@ static enum status store(struct repair *r, struct diag *diag)
 {
     const struct projection_options options = declared_consumer_projection(
         r->app, r->declaration);
-    const struct projection_replacement replacement = {
-        .models = r->fold.models,
-        .count = r->nkeys,
-        .recreates = r->order->recreates,
-        .steps = r->steps,
-        /* The last state is published with its row. */
-        .nsteps = r->nsteps - (r->nsteps > 0 && r->fold.models->present),
-    };
+    struct text *stored = arena_alloc(&r->arena, r->nkeys * sizeof(*stored));
+    const struct projection_replacement replacement = {r->fold.models, r->nkeys,
+                                                       stored};
+    const enum status status = read_model_lookup(
+        r->app->db, r->declaration, r->keys, r->nkeys, &r->arena, stored, diag);
 
     for (size_t i = 0; i < r->nkeys; i++)
         r->result->absent += !r->fold.models[i].present;
-    return projection_replace(&options, &replacement, diag);
+    return status == STATUS_OK
+               ? projection_replace(&options, &replacement, diag)
+               : status;
 }
 
 static enum status run_transaction(struct repair *r, struct diag *diag)
@@ -408,6 +358,13 @@ static enum status run_transaction(struct repair *r, struct diag *diag)
 
     if (status == STATUS_OK)
         status = checkpoint_lock_all(app->db, c->row.id, diag);
+    for (size_t i = 0;
+         status == STATUS_OK && r->order->replay_skipped && i < r->nkeys; i++)
+        status = db_execute(app->db,
+                            SQL(REPLAY_SKIPS_FORGET_KEY,
+                                db_string(c->name.name),
+                                db_text_value(r->keys[i])),
+                            NULL, diag);
     for (size_t i = 0; status == STATUS_OK && i < r->declaration->nsources; i++)
         status = replay_source(r, i, diag);
     if (status == STATUS_OK)

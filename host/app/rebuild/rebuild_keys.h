@@ -11,9 +11,8 @@
 struct rebuild_keys {
     const struct text *keys; /* may repeat a key */
     size_t count;
-    /* Announces the only key as deleted and then recreated. Otherwise, the
-     * topic gets no tombstone for a read model that still exists. */
-    bool recreates;
+    bool single;         /* one key was given, and not as a list */
+    bool replay_skipped; /* forget the skips that are for one of the keys */
 };
 
 struct rebuilt {
@@ -21,7 +20,7 @@ struct rebuilt {
     int64_t absent;   /* keys that have no read model afterwards */
     int64_t messages; /* applied messages, once per key */
     int64_t skipped;  /* failed messages that the error policy skipped */
-    int64_t left_out; /* messages whose earlier skip is still stored */
+    int64_t left_out; /* messages that an operator has skipped */
 };
 
 /**

@@ -1,6 +1,7 @@
 #include "app/rebuild/rebuild_readers.h"
 
 #include "base/map.h"
+#include "store/schema/columns.h"
 #include "store/topic/read_model_topic.h"
 
 /* Returns a projection of `changed` whose states the consumer receives. */
@@ -43,8 +44,48 @@ void rebuild_readers_each(const struct script *script, const char *projection,
         const char *source = source_among(d, &changed);
 
         /* A reader that handles retractions undoes each state first. */
-        if (source != NULL && !declaration_is_projection(d) && !d->retracts)
+        if (source != NULL && !declaration_is_projection(d) && !d->retracts &&
+            !d->states_rebuild)
             fn(arg, d, source);
     }
     map_free(&changed);
+}
+
+static void keep_first(void *arg, const struct declaration *reader,
+                       const char *source)
+{
+    const struct declaration **first = arg;
+
+    (void)source;
+    if (*first == NULL && reader->kind != DECLARATION_ROUTE)
+        *first = reader;
+}
+
+enum status rebuild_readers_check(struct application *app,
+                                  const struct script *script,
+                                  const struct declaration *d,
+                                  struct diag *diag)
+{
+    const struct declaration *reader = NULL;
+    struct columns columns = COLUMNS_EMPTY;
+    enum status status;
+
+    if (d->kind == DECLARATION_PROJECTION)
+        rebuild_readers_each(script, d->name, keep_first, &reader);
+    if (reader == NULL)
+        return STATUS_OK;
+    status = columns_read(app->db, &columns, diag);
+    for (size_t i = 0; status == STATUS_OK && i < d->nfields; i++)
+        if (columns_has(&columns, d->table, NULL) &&
+            !columns_has(&columns, d->table, d->fields[i].name))
+            status = diag_set(
+                diag, STATUS_REFUSED,
+                "projection '%s' cannot be rebuilt yet: its new field '%s' "
+                "changes every read model, and %s '%s' (%s:%d) would act on "
+                "each again; give it on_rebuild = \"ignore\", or \"handle\" if "
+                "it needs them",
+                d->name, d->fields[i].name, declaration_kind_word(reader->kind),
+                reader->name, reader->file, reader->line);
+    columns_free(&columns);
+    return status;
 }

@@ -167,18 +167,6 @@ static enum status prepare_sql(struct application *app,
     return table_setup_run(&setup, diag);
 }
 
-static void warn_of_reader(void *arg, const struct declaration *reader,
-                           const char *source)
-{
-    struct application *app = arg;
-
-    log_write(&app->log, LOG_WARN,
-              &(struct log_about){.consumer = reader->name},
-              "will get each rebuilt state of '%s' as a new message; if its "
-              "effects must not repeat, run `moontide pause %s` now",
-              source, reader->name);
-}
-
 static enum status start(struct application *app,
                          struct declared_consumer *declared,
                          struct rebuild_terms terms,
@@ -200,8 +188,6 @@ static enum status start(struct application *app,
     terms.arg = &task;
     status = rebuild_start(&declared->consumer, &terms, &report->result, diag);
     report->table = task.change.done;
-    if (status == STATUS_OK && report->result.changed)
-        rebuild_readers_each(app->script, d->name, warn_of_reader, app);
     return status;
 }
 
@@ -228,8 +214,10 @@ static enum status run_once(struct application *app,
                             const struct rebuild_order *order,
                             struct rebuild_report *report, struct diag *diag)
 {
-    const struct rebuild_terms terms = {.restart = order->restart,
-                                        .force = order->force};
+    const struct rebuild_terms terms = {
+        .restart = order->restart,
+        .force = order->force,
+        .replay_skipped = order->replay_skipped};
     struct consumer *c = &declared->consumer;
     enum status status;
 
@@ -262,6 +250,9 @@ enum status rebuild_run(struct application *app,
     if (status == STATUS_OK)
         status = projection_rename_check_former(app, app->script, declaration,
                                                 diag);
+    if (status == STATUS_OK && order->keys == NULL && !order->cancel &&
+        !order->finish && !order->rollback)
+        status = rebuild_readers_check(app, app->script, declaration, diag);
     if (status == STATUS_OK)
         status = side_by_side_run(app, declaration, order, report, diag);
     if (status != STATUS_OK || report->side_by_side)

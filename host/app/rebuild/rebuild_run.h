@@ -17,7 +17,8 @@ struct rebuild_order {
     bool restart; /* restart even if a replay is running */
     /* proceed even if history or user-created database objects are lost */
     bool force;
-    bool side_by_side, rollback, finish;
+    bool replay_skipped; /* forget the messages that operators have skipped */
+    bool side_by_side, in_place, rollback, finish;
     int64_t keep_us; /* how long the previous table is kept */
 };
 

@@ -2,10 +2,12 @@
 
 #include "app/rebuild/old_rows.h"
 #include "app/rebuild/projection_rename.h"
+#include "app/rebuild/reset_watch.h"
 #include "base/hash.h"
 #include "engine/rows/checkpoint.h"
 #include "engine/step/rebuild.h"
 #include "model/projection/sql_projection.h"
+#include "model/sql/handler_sql.h"
 #include "store/topic/event_page.h"
 #include "store/topic/high_water_mark.h"
 #include "store/topic/topic_mark.h"
@@ -21,6 +23,7 @@ struct sample_run {
     struct application *app;
     const struct declaration *declaration;
     struct applier applier;
+    struct reset_watch watch;
     struct event_page sample;
     struct arena arena;
     struct text keys[KEYS_PER_MESSAGE]; /* of the current message */
@@ -186,6 +189,22 @@ static enum status try_message(struct sample_run *r, struct message *message,
     return status;
 }
 
+static enum status try_sample(struct sample_run *r, struct diag *diag)
+{
+    struct db *db = r->app->db;
+    const int depth = db_savepoints(db);
+    enum status status = db_savepoint(db, diag);
+
+    r->watch.has_reset = true;
+    for (size_t i = 0; status == STATUS_OK && i < r->sample.count; i++)
+        status = try_message(r, &r->sample.messages[i], diag);
+    if (status == STATUS_OK)
+        status = db_rollback_to_depth(db, depth, diag);
+    return status == STATUS_OK && r->applied > 0
+               ? reset_watch_check(&r->watch, diag)
+               : status;
+}
+
 /* The checkpoints are locked first, so the trial cannot deadlock with a
  * batch. */
 static enum status run(struct sample_run *r, const struct script *script,
@@ -216,15 +235,16 @@ static enum status run(struct sample_run *r, const struct script *script,
     if (status == STATUS_OK && filled != NULL)
         status = old_rows_table(app, script, d, &r->arena, &kept, diag);
     (void)db_take_malformed(app->db);
-    for (size_t i = 0; status == STATUS_OK && i < r->sample.count; i++)
-        status = try_message(r, &r->sample.messages[i], diag);
+    if (status == STATUS_OK)
+        status = try_sample(r, diag);
     db_rollback(app->db);
     if (status == STATUS_OK && filled != NULL && r->applied == 0 &&
         r->first_failure.status != STATUS_OK) {
         *diag = r->first_failure;
         return diag->status;
     }
-    if (status == STATUS_OK && kept != NULL)
+    /* `dev` ignores the refusal, and shows only this. */
+    if (kept != NULL)
         log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
                   "table %s still has rows after reset; if the handlers wrote "
                   "them, a rebuild counts their events twice",
@@ -243,6 +263,9 @@ enum status rebuild_trial(struct application *app, const struct script *script,
                            .applier = sql_projection_applier(projection)};
     enum status status = read_sample(&r, diag);
 
+    r.watch = (struct reset_watch){.db = app->db, .arena = &r.arena};
+    *handler_sql_filter(sql_projection_sql(projection)) = reset_watch_filter(
+        &r.watch);
     if (status == STATUS_OK)
         status = run(&r, script, prepare, arg, diag);
     if (status == STATUS_REFUSED)

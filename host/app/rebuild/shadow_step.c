@@ -84,6 +84,21 @@ static enum status rename_tables(struct shadow *s, int64_t now,
         now, diag);
 }
 
+/* The failed messages of a kept version would still be listed, and deleting one
+ * would skip a message that the new version has applied. */
+static enum status limit_keeping(struct shadow *s, struct diag *diag)
+{
+    int64_t failed = 0;
+    bool found;
+    const enum status status = db_query_int64(
+        s->db, SQL(UNDELIVERED_FAILURES, db_string(s->live.id)), &failed,
+        &found, diag);
+
+    if (failed > 0)
+        s->keep_us = 0;
+    return status;
+}
+
 /* Indexes and grants may have changed since the rebuild started. Copying them
  * can commit and release the locks, so the conditions for the switch are
  * checked twice. */
@@ -104,6 +119,8 @@ static enum status switch_over(struct shadow *s, int64_t now, struct diag *diag)
         return status;
     s->incoming = s->table;
     status = shadow_step_table_name(s, NULL, &s->table, diag);
+    if (status == STATUS_OK)
+        status = limit_keeping(s, diag);
     if (status == STATUS_OK)
         status = shadow_swap(s, now, diag);
     if (status == STATUS_OK)
@@ -142,12 +159,21 @@ static enum status switch_after_snapshots(struct application *app,
 static enum status sync_batch(struct application *app, struct shadow *s,
                               int64_t now, struct diag *diag)
 {
+    struct read_model_sync sync = {.db = s->db,
+                                   .names = s->names,
+                                   .projection = s->projection,
+                                   .table = s->live_table,
+                                   .arena = &s->arena,
+                                   .replaced = true,
+                                   .restored = s->rollback,
+                                   .through = s->synced_through};
     struct read_model_writer writer;
     enum status status;
 
     read_model_writer_init(&writer, s->projection, s->names,
                            app->settings->partitions, app->settings->notify);
-    status = read_model_sync(s, &writer, &app->ids, now, diag);
+    status = read_model_sync(&sync, &writer, &app->ids, now, diag);
+    s->synced_through = sync.through;
     if (status == STATUS_OK && s->synced_through == NULL &&
         (s->live.fingerprint.has_note || s->row.fingerprint.has_note ||
          !fingerprint_same_digests(&s->live.fingerprint, &s->row.fingerprint)))

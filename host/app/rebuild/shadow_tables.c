@@ -2,6 +2,7 @@
 
 #include "model/projection/sql_projection.h"
 #include "sql_statements.h"
+#include "store/schema/table_definition.h"
 #include "store/schema/table_swap.h"
 
 static enum status run_file(struct db *db, const struct declaration *d,
@@ -14,7 +15,7 @@ static enum status run_file(struct db *db, const struct declaration *d,
     sql_redirect_init(&redirect, db_dialect(db), d->tables_sql, d->suffix);
     status = sql_redirect_ddl(&redirect, d->tables_sql, &ddl, diag);
     if (status == STATUS_OK)
-        status = db_script(db, buffer_text(&ddl), DB_SCRIPT, diag);
+        status = table_definition_run(db, buffer_text(&ddl), diag);
     buffer_free(&ddl);
     sql_redirect_free(&redirect);
     return status == STATUS_OK ? status : diag_wrap(diag, "%s", d->tables_file);

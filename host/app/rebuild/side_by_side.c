@@ -2,6 +2,7 @@
 
 #include "app/archived_reads.h"
 #include "app/declared_table.h"
+#include "app/rebuild/rebuild_skips.h"
 #include "app/rebuild/shadow_tables.h"
 #include "app/rebuild/side_by_side_check.h"
 #include "base/hash.h"
@@ -22,7 +23,8 @@ struct request {
     struct rebuild_report *report;
     bool automatic;
     struct shadow shadow;
-    bool trial; /* leaves everything unchanged */
+    bool trial;      /* leaves everything unchanged */
+    bool by_default; /* the order has named no way */
 };
 
 static bool is_sql(const struct declaration *d)
@@ -30,28 +32,14 @@ static bool is_sql(const struct declaration *d)
     return d->kind == DECLARATION_SQL_PROJECTION;
 }
 
-/* After a rollback, a declaration with the rejected shape but different code is
- * a corrected version. It must not inherit the rejected rows. */
-bool side_by_side_is_previous(const struct shadow *s,
-                              const struct declaration *d)
-{
-    return s->phase >= SHADOW_SWITCHING && s->phase <= SHADOW_KEPT &&
-           (shadow_matches(s, &d->fingerprint) ||
-            (!s->rollback &&
-             registry_verdict(&s->row, &d->fingerprint) ==
-                 FINGERPRINT_OLDER_CODE &&
-             registry_verdict(&s->live, &d->fingerprint) ==
-                 FINGERPRINT_CHANGED));
-}
-
 static bool asks_for_rebuild(const struct shadow *s,
                              const struct declaration *d)
 {
-    return d->side_by_side && !side_by_side_is_previous(s, d) &&
-           (registry_verdict(&s->live, &d->fingerprint) ==
-                FINGERPRINT_CHANGED ||
-            registry_verdict(&s->live, &d->fingerprint) ==
-                FINGERPRINT_REBUILD_DUE);
+    const enum fingerprint_verdict verdict = registry_verdict(&s->live,
+                                                              &d->fingerprint);
+
+    return d->side_by_side && (verdict == FINGERPRINT_CHANGED ||
+                               verdict == FINGERPRINT_REBUILD_DUE);
 }
 
 static bool is_building(const struct shadow *s, const struct declaration *d)
@@ -63,19 +51,77 @@ bool side_by_side_defers(const struct shadow *s, const struct declaration *d)
 {
     return s->live.exists &&
            registry_verdict(&s->live, &d->fingerprint) != FINGERPRINT_EQUAL &&
-           (is_building(s, d) || asks_for_rebuild(s, d) ||
-            side_by_side_is_previous(s, d));
+           (is_building(s, d) || asks_for_rebuild(s, d));
 }
 
-enum status side_by_side_read_defers(struct application *app,
-                                     const struct declaration *d, bool *defers,
-                                     struct diag *diag)
+bool side_by_side_can_update(const struct consumer_row *live,
+                             const struct declaration *d)
 {
-    struct shadow s = shadow_step_of(app, d->name);
-    enum status status = shadow_step_read(&s, diag);
+    const enum fingerprint_verdict verdict = registry_verdict(live,
+                                                              &d->fingerprint);
 
-    *defers = s.phase == SHADOW_SWITCHING || side_by_side_defers(&s, d);
-    shadow_free(&s);
+    return verdict != FINGERPRINT_CHANGED &&
+           !(verdict == FINGERPRINT_REBUILD_DUE &&
+             (d->rebuild_on_change || d->side_by_side));
+}
+
+/* A kept table with the note may have rows of code that nobody has accepted. */
+static bool matches_kept(const struct shadow *s, const struct declaration *d)
+{
+    const enum fingerprint_verdict verdict = registry_verdict(&s->live,
+                                                              &d->fingerprint);
+
+    return s->phase >= SHADOW_SWITCHING && s->phase <= SHADOW_KEPT &&
+           shadow_matches(s, &d->fingerprint) && !s->row.fingerprint.has_note &&
+           (d->side_by_side ? verdict != FINGERPRINT_EQUAL
+                            : verdict == FINGERPRINT_CHANGED);
+}
+
+/* The live table has rows of code that is no longer deployed. Either that had
+ * on_change, which leaves the sum of the checkpoints in the note, or it took
+ * effect before its rebuild. */
+static bool owes_rebuild(const struct shadow *s, const struct declaration *d)
+{
+    const struct stored_fingerprint *live = &s->live.fingerprint;
+
+    return live->has_note && !is_building(s, d) &&
+           (s->phase == SHADOW_BUILDING ||
+            (live->note != 0 && !live->old_digests));
+}
+
+static bool follows(const struct shadow *s, const struct declaration *d)
+{
+    return d->follows_code && (registry_verdict(&s->live, &d->fingerprint) ==
+                                   FINGERPRINT_CHANGED ||
+                               owes_rebuild(s, d));
+}
+
+bool side_by_side_may_start(const struct shadow *s, const struct declaration *d)
+{
+    return s->live.exists && s->live.state != CONSUMER_REBUILDING &&
+           !is_building(s, d) &&
+           (matches_kept(s, d) || asks_for_rebuild(s, d) || follows(s, d));
+}
+
+enum status side_by_side_choose(struct application *app, const struct shadow *s,
+                                const struct declaration *d,
+                                enum side_by_side_way *way, struct diag *diag)
+{
+    enum status status = STATUS_REFUSED;
+
+    *way = SIDE_BY_SIDE_RETURNS;
+    if (matches_kept(s, d))
+        status = side_by_side_check_plan(app, d, true, diag);
+    if (status != STATUS_REFUSED)
+        return status;
+    *way = asks_for_rebuild(s, d) ? SIDE_BY_SIDE_REPLAYS : SIDE_BY_SIDE_NONE;
+    if (!follows(s, d))
+        return STATUS_OK;
+    status = side_by_side_check_plan(app, d, false, diag);
+    if (status == STATUS_OK)
+        status = side_by_side_check_rows(app, d, diag);
+    if (status == STATUS_OK)
+        *way = SIDE_BY_SIDE_REPLAYS;
     return status;
 }
 
@@ -216,7 +262,7 @@ static bool is_repeat(const struct request *r)
         return false;
     if (is_building(s, r->declaration))
         return s->rollback || !r->order->rollback;
-    return s->phase == SHADOW_KEPT && !r->order->rollback &&
+    return s->phase == SHADOW_KEPT && !r->order->rollback && !r->by_default &&
            registry_verdict(&s->live, &r->declaration->fingerprint) ==
                FINGERPRINT_EQUAL;
 }
@@ -249,7 +295,7 @@ static enum status start(struct request *r, struct diag *diag)
     int64_t epoch = shadow_next_epoch(s);
     enum status status;
 
-    if (is_repeat(r) || (r->automatic && !asks_for_rebuild(s, d)))
+    if (is_repeat(r) || (r->automatic && !side_by_side_may_start(s, d)))
         return STATUS_OK;
     status = side_by_side_check_start(&check, diag);
     if (status == STATUS_OK && !r->order->rollback)
@@ -267,6 +313,9 @@ static enum status start(struct request *r, struct diag *diag)
         status = subscribe(r, d->sources[i], epoch, diag);
     if (status == STATUS_OK && !r->order->rollback)
         status = keep_archived(r, diag);
+    if (status == STATUS_OK && !r->order->rollback)
+        status = rebuild_skips_start_shadow(r->app, s, r->script, d,
+                                            r->order->replay_skipped, diag);
     if (status == STATUS_OK)
         status = registry_rebuilt(s->db, &s->row, epoch, s->since_us, diag);
     if (status == STATUS_OK)
@@ -355,6 +404,8 @@ static enum status run_once(struct request *r, struct diag *diag)
     if (!starts)
         return STATUS_OK;
     status = side_by_side_check_request(&check, diag);
+    if (status == STATUS_OK && r->by_default && s->phase != SHADOW_BUILDING)
+        status = side_by_side_check_rows(r->app, r->declaration, diag);
     if (status != STATUS_OK)
         return status;
     status = with_schema_lock(r, start, diag);
@@ -375,23 +426,94 @@ static enum status run(struct request *r, struct diag *diag)
     return status;
 }
 
+static bool is_default(const struct declaration *d,
+                       const struct rebuild_order *order)
+{
+    return d->is_replayable && !d->rebuild_on_change && order->keys == NULL &&
+           !order->in_place && !order->side_by_side && !order->cancel &&
+           !order->rollback && !order->finish;
+}
+
 enum status side_by_side_run(struct application *app,
                              const struct declaration *d,
                              const struct rebuild_order *order,
                              struct rebuild_report *report, struct diag *diag)
 {
-    struct request r = {app,
-                        app->script,
-                        d,
-                        order,
-                        report,
-                        false,
-                        shadow_step_of(app, d->name),
-                        false};
-    enum status status = run(&r, diag);
+    struct rebuild_order chosen = *order;
+    struct request r = {.app = app,
+                        .script = app->script,
+                        .declaration = d,
+                        .order = &chosen,
+                        .report = report,
+                        .shadow = shadow_step_of(app, d->name),
+                        .by_default = is_default(d, order)};
+    enum status status;
 
+    chosen.side_by_side |= r.by_default;
+    status = run(&r, diag);
+    if (status == STATUS_REFUSED && r.by_default) {
+        if (r.shadow.live.exists)
+            log_write(&app->log, LOG_INFO, NULL, "%s", diag->message);
+        r.order = order;
+        status = run(&r, diag);
+    }
     shadow_free(&r.shadow);
     return status;
+}
+
+/* Ends the rebuild if it has that phase. */
+static enum status discard(struct application *app, const char *projection,
+                           enum shadow_phase phase, struct diag *diag)
+{
+    const struct rebuild_order order = {.cancel = phase == SHADOW_BUILDING,
+                                        .finish = phase == SHADOW_KEPT};
+    struct rebuild_report report;
+    struct request r = {.app = app,
+                        .order = &order,
+                        .report = &report,
+                        .shadow = shadow_step_of(app, projection)};
+    enum status status = shadow_step_finish_switch(app, &r.shadow, diag);
+
+    if (status == STATUS_OK && r.shadow.phase == phase)
+        status = run(&r, diag);
+    shadow_free(&r.shadow);
+    return status;
+}
+
+enum status side_by_side_drop_kept(struct application *app,
+                                   const char *projection, struct diag *diag)
+{
+    return discard(app, projection, SHADOW_KEPT, diag);
+}
+
+enum status side_by_side_drop_all_kept(struct application *app,
+                                       struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(app->script, &count);
+    enum status first = STATUS_OK;
+    struct diag later;
+
+    for (const struct declaration *d = list; d < list + count; d++) {
+        const enum status status = declaration_is_projection(d)
+                                       ? side_by_side_drop_kept(
+                                             app, d->name,
+                                             first == STATUS_OK ? diag : &later)
+                                       : STATUS_OK;
+
+        if (first == STATUS_OK)
+            first = status;
+    }
+    return first;
+}
+
+enum status side_by_side_abandon(struct application *app,
+                                 const char *projection, struct diag *diag)
+{
+    const enum status status = discard(app, projection, SHADOW_BUILDING, diag);
+
+    /* It has just switched, so the plan is outdated. */
+    return status == STATUS_REFUSED ? diag->status = STATUS_CONFLICT : status;
 }
 
 enum status side_by_side_progress(struct application *app, const char *consumer,
@@ -452,50 +574,39 @@ enum status side_by_side_check_unsubscribe(struct application *app,
     return status;
 }
 
-static enum status on_change(struct application *app,
-                             const struct script *script,
-                             const struct declaration *d, bool trial,
-                             struct diag *diag)
+enum status side_by_side_begin(struct application *app,
+                               const struct script *script,
+                               const struct declaration *d,
+                               enum side_by_side_way way, bool trial,
+                               struct diag *diag)
 {
-    const struct rebuild_order order = {.side_by_side = true,
+    const struct rebuild_order order = {.side_by_side = way ==
+                                                        SIDE_BY_SIDE_REPLAYS,
+                                        .rollback = way == SIDE_BY_SIDE_RETURNS,
                                         .keep_us = SIDE_BY_SIDE_KEEP_US};
     struct rebuild_report report = {.table = NULL};
-    struct request r = {
-        app,  script, d, &order, &report, true, shadow_step_of(app, d->name),
-        trial};
+    struct request r = {.app = app,
+                        .script = script,
+                        .declaration = d,
+                        .order = &order,
+                        .report = &report,
+                        .automatic = true,
+                        .shadow = shadow_step_of(app, d->name),
+                        .trial = trial};
     enum status status = shadow_step_read(&r.shadow, diag);
 
     /* An in-place rebuild relies on the epoch rows that the sync writes. */
     if (status == STATUS_OK && d->rebuild_on_change &&
         registry_verdict(&r.shadow.live, &d->fingerprint) != FINGERPRINT_EQUAL)
         status = shadow_step_finish_switch(app, &r.shadow, diag);
-    if (status == STATUS_OK && asks_for_rebuild(&r.shadow, d) &&
-        !is_building(&r.shadow, d))
+    if (status == STATUS_OK && way != SIDE_BY_SIDE_NONE &&
+        side_by_side_may_start(&r.shadow, d))
         status = run(&r, diag);
     if (status == STATUS_OK && report.result.changed && !trial)
-        log_write(&app->log, LOG_INFO, &(struct log_about){.consumer = d->name},
-                  "is being rebuilt side by side because of on_change");
+        log_write(
+            &app->log, LOG_INFO, &(struct log_about){.consumer = d->name}, "%s",
+            order.rollback ? "returns to its kept table"
+                           : "has changed, and is being rebuilt side by side");
     shadow_free(&r.shadow);
-    return status;
-}
-
-enum status side_by_side_try(struct application *app,
-                             const struct script *script,
-                             const struct declaration *d, struct diag *diag)
-{
-    return on_change(app, script, d, true, diag);
-}
-
-enum status side_by_side_on_change(struct application *app,
-                                   const struct script *script,
-                                   struct diag *diag)
-{
-    size_t count;
-    const struct declaration *list = script_declarations(script, &count);
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (list[i].side_by_side || list[i].rebuild_on_change)
-            status = on_change(app, script, &list[i], false, diag);
     return status;
 }

@@ -1,6 +1,6 @@
 /*
  * Side by side -- starts and ends side-by-side rebuilds, for operators and for
- * on_change. Hosts do the rest (run/host/host_shadow.h).
+ * deployments. Hosts do the rest (run/host/host_shadow.h).
  */
 #ifndef HOST_APP_REBUILD_SIDE_BY_SIDE_H
 #define HOST_APP_REBUILD_SIDE_BY_SIDE_H
@@ -11,23 +11,35 @@
 #define SIDE_BY_SIDE_KEEP_US (INT64_C(24) * 3600 * CLOCK_SECOND)
 
 /** Whether the declaration must not use the live table, because it is the next
- * or the previous version of the projection. */
+ * version of the projection. */
 bool side_by_side_defers(const struct shadow *shadow,
                          const struct declaration *declaration);
-/** Like side_by_side_defers, but reads the shadow in a separate transaction.
- * *defers is also true while the tables are being renamed. */
-enum status side_by_side_read_defers(struct application *app,
-                                     const struct declaration *declaration,
-                                     bool *defers,
-                                     struct diag *diag) MUST_CHECK;
-/** Whether the declaration is the previous version, whose table is kept for a
- * rollback. */
-bool side_by_side_is_previous(const struct shadow *shadow,
-                              const struct declaration *declaration);
+
+/** Whether the declaration may apply messages to the live table. */
+bool side_by_side_can_update(const struct consumer_row *live,
+                             const struct declaration *declaration);
+
+enum side_by_side_way {
+    SIDE_BY_SIDE_NONE,
+    SIDE_BY_SIDE_REPLAYS,
+    SIDE_BY_SIDE_RETURNS, /* to the kept table */
+};
+
+/** Whether a deployment of the declaration needs side_by_side_choose. */
+bool side_by_side_may_start(const struct shadow *shadow,
+                            const struct declaration *declaration);
+
+/** Chooses the way for a deployment, outside a transaction. It only reads.
+ * REFUSED, with SIDE_BY_SIDE_NONE, says why the default is impossible. */
+enum status side_by_side_choose(struct application *app,
+                                const struct shadow *shadow,
+                                const struct declaration *declaration,
+                                enum side_by_side_way *way,
+                                struct diag *diag) MUST_CHECK;
 
 /** Starts a side-by-side rebuild. Leaves report->side_by_side false if an
- * in-place rebuild is requested. A REFUSED error states what prevents the
- * rebuild. */
+ * in-place rebuild is requested, or must replace the default. A REFUSED error
+ * states what prevents the rebuild. */
 enum status side_by_side_run(struct application *app,
                              const struct declaration *declaration,
                              const struct rebuild_order *order,
@@ -45,16 +57,26 @@ enum status side_by_side_check_unsubscribe(struct application *app,
                                            const char *consumer,
                                            struct diag *diag) MUST_CHECK;
 
-/** Returns the refusal that side_by_side_on_change would return for this
- * declaration, and leaves everything unchanged. */
-enum status side_by_side_try(struct application *app,
-                             const struct script *script,
-                             const struct declaration *declaration,
-                             struct diag *diag) MUST_CHECK;
+/** Starts the chosen rebuild, unless another process has. A trial only returns
+ * its refusal. */
+enum status side_by_side_begin(struct application *app,
+                               const struct script *script,
+                               const struct declaration *declaration,
+                               enum side_by_side_way way, bool trial,
+                               struct diag *diag) MUST_CHECK;
 
-/** Starts the rebuilds that on_change requests. */
-enum status side_by_side_on_change(struct application *app,
-                                   const struct script *script,
+/** Cancels the rebuild of a version that is no longer deployed. */
+enum status side_by_side_abandon(struct application *app,
+                                 const char *projection,
+                                 struct diag *diag) MUST_CHECK;
+
+/** Drops the table that is kept for a rollback, if there is one. Call both
+ * outside a transaction. The second tries every declared projection, and
+ * returns the first error. */
+enum status side_by_side_drop_kept(struct application *app,
+                                   const char *projection,
                                    struct diag *diag) MUST_CHECK;
+enum status side_by_side_drop_all_kept(struct application *app,
+                                       struct diag *diag) MUST_CHECK;
 
 #endif

@@ -212,11 +212,55 @@ enum status side_by_side_check_start(const struct side_by_side_check *check,
     return STATUS_OK;
 }
 
-enum status side_by_side_check_plan(struct application *app,
+/* Moontide writes a row of READ_MODEL_EPOCHS for each of its own rows. */
+enum status side_by_side_check_rows(struct application *app,
                                     const struct declaration *d,
                                     struct diag *diag)
 {
     const struct rebuild_order order = {.side_by_side = true};
+    const struct db_value name = db_string(d->name);
+    struct shadow shadow = shadow_step_of(app, d->name);
+    struct buffer text = BUFFER_EMPTY;
+    struct db_sql sql;
+    bool exists = false, found = false;
+    int64_t one;
+    enum status status = db_begin_read(app->db, diag);
+
+    buffer_append_string(&text, "SELECT 1 FROM ");
+    db_print_name(app->db, d->table, &text);
+    buffer_printf(
+        &text,
+        " AS t WHERE NOT EXISTS (SELECT 1 FROM %s AS e WHERE e.projection = ?1"
+        " AND e.read_model_key = t.read_model_id) LIMIT 1",
+        app->settings->names.table[TABLE_EPOCHS]);
+    sql = db_sql_make(buffer_text(&text), DB_HOST);
+    if (status == STATUS_OK)
+        status = shadow_read(&shadow, diag);
+    if (status == STATUS_OK && shadow.phase != SHADOW_SWITCHING &&
+        shadow.phase != SHADOW_SYNCING &&
+        (db_abilities(app->db) & DB_SWAPS_NO_TABLES) == 0)
+        status = table_swap_has(app->db, d->table, &exists, diag);
+    if (status == STATUS_OK && exists)
+        status = db_query_int64(app->db, DB_BIND(&sql, name), &one, &found,
+                                diag);
+    db_rollback(app->db);
+    buffer_free(&text);
+    shadow_free(&shadow);
+    if (status != STATUS_OK || !found)
+        return status;
+    return refuse(
+        &(struct side_by_side_check){app, d, &order, NULL},
+        "its table has rows that another program inserted, which only "
+        "a rebuild in place keeps",
+        diag);
+}
+
+enum status side_by_side_check_plan(struct application *app,
+                                    const struct declaration *d, bool rollback,
+                                    struct diag *diag)
+{
+    const struct rebuild_order order = {.side_by_side = !rollback,
+                                        .rollback = rollback};
     struct shadow shadow = shadow_step_of(app, d->name);
     const struct side_by_side_check check = {app, d, &order, &shadow};
     enum status status = check_declaration(&check, diag);
@@ -226,12 +270,16 @@ enum status side_by_side_check_plan(struct application *app,
     if (status == STATUS_OK)
         status = shadow_read(&shadow, diag);
     /* The deployment completes an interrupted switch before it checks. */
+    if (shadow.phase == SHADOW_SYNCING)
+        shadow.phase = SHADOW_KEPT;
     if (status == STATUS_OK && shadow.phase != SHADOW_SWITCHING)
         status = side_by_side_check_start(&check, diag);
     if (status == STATUS_OK && !is_sql(d))
         status = table_swap_check(
             &(struct table_swap){app->db, d->table, d->table, NULL}, diag);
     db_rollback(app->db);
+    if (status == STATUS_OK && rollback)
+        status = check_erasures(&check, diag);
     shadow_free(&shadow);
     return status;
 }

@@ -29,9 +29,16 @@ enum status side_by_side_check_request(const struct side_by_side_check *check,
 enum status side_by_side_check_start(const struct side_by_side_check *check,
                                      struct diag *diag) MUST_CHECK;
 
-/** Outside a transaction: the checks for on_change that only read. */
+/** Outside a transaction: REFUSED if the switch would lose another program's
+ * rows. Only a rebuild that nobody has asked to be side by side checks that. */
+enum status side_by_side_check_rows(struct application *app,
+                                    const struct declaration *declaration,
+                                    struct diag *diag) MUST_CHECK;
+
+/** Outside a transaction: the checks for a deployment that only read. */
 enum status side_by_side_check_plan(struct application *app,
                                     const struct declaration *declaration,
+                                    bool rollback,
                                     struct diag *diag) MUST_CHECK;
 
 #endif

@@ -15,8 +15,8 @@
 #include "app/status/status_plan.h"
 #include "app/status/status_problem.h"
 #include "app/status/status_rate.h"
+#include "app/status/status_release.h"
 #include "app/status/status_saga.h"
-#include "app/status/status_scripts.h"
 #include "app/status/status_shadow.h"
 #include "app/status/status_table.h"
 #include "app/status/status_table_source.h"
@@ -230,9 +230,8 @@ static enum status read_snapshot(struct status_reading *reading,
         {.read = status_table_source_read},
         {.read = status_consumers_read, .fills = UNREAD_CONSUMERS},
         {.read = status_owners_read, .fills = UNREAD_OWNERS},
-        {.read = status_owners_explain},
         {.read = status_shadow_read, .fills = UNREAD_SHADOWS},
-        {.read = status_scripts_read, .fills = UNREAD_SCRIPTS},
+        {.read = status_release_read, .fills = UNREAD_HOSTS},
         {.read = status_deadlines_read, .fills = UNREAD_DEADLINES},
         {.read = status_compaction_read, .fills = UNREAD_COMPACTION},
         {.read = status_off_read},
@@ -329,7 +328,6 @@ static enum status read_all(struct status_reading *reading, struct diag *diag)
     static const struct step last[] = {
         {.read = status_plan_failing, .whole = true},
         {.read = check_server, .whole = true},
-        {.read = status_scripts_compare, .needs = UNREAD_SCRIPTS},
         {.read = NULL},
     };
     struct status_report *report = reading->report;

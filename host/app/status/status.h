@@ -9,6 +9,7 @@
 #include "app/application.h"
 #include "base/arena.h"
 #include "engine/rows/fingerprint.h"
+#include "engine/rows/release_row.h"
 #include "store/schema/locked_tables.h"
 #include "store/schema/state_table.h"
 
@@ -25,7 +26,7 @@ enum status_unread {
     UNREAD_UNDELIVERED = 1 << 3,
     UNREAD_OWNERS = 1 << 4,
     UNREAD_SHADOWS = 1 << 5,
-    UNREAD_SCRIPTS = 1 << 6,
+    UNREAD_HOSTS = 1 << 6, /* and the current release */
     UNREAD_DEADLINES = 1 << 7,
     UNREAD_COMPACTION = 1 << 8,
     UNREAD_SAGAS = 1 << 9,
@@ -145,8 +146,6 @@ struct status_consumer {
     bool owners_unread;
     const char *renamed_to;  /* its name after a pending rename, or NULL */
     bool table_in_use;       /* another session delays a change of its table */
-    bool abandoned;          /* see owner_each_abandoned */
-    const char *reserved;    /* why it may wait for an older host, or NULL */
     const char *lock_holder; /* the session that it waits for, or NULL */
     const char *table_problem; /* a sentence, or NULL */
     int64_t sagas;             /* active sagas of an undeclared consumer */
@@ -202,6 +201,7 @@ struct status_deadlines {
     int64_t failed;     /* deadlines that will be retried */
     int64_t dead;       /* deadlines that wait for an operator */
     int64_t dead_host;  /* dead deadlines that the host itself had set */
+    const char *waits;  /* why one waits for a projection, or NULL */
     int64_t overdue;    /* deadlines that should have fired by now */
     int64_t overdue_at; /* earliest missed due time, or 0 */
     int64_t next_at;    /* next due time, or 0 */
@@ -221,16 +221,16 @@ struct status_compaction {
     int64_t holder_position;
 };
 
-/** A running host and its script version. */
-struct status_script {
-    const char *host_id;
-    const char *host;    /* machine name */
-    const char *version; /* the running version */
-    int64_t since;
-    const char *changes; /* changes in that version */
-    bool runs;
-    int64_t refused_at; /* when a later version was refused, or 0 */
-    const char *error;  /* reason for the refusal */
+/** A live host, from the rows of its workers. */
+struct status_host {
+    const char *id, *machine;
+    bool beats; /* false while its workers are starting or being replaced */
+    /* The oldest deployment that a worker runs, or cannot run. */
+    int64_t deployment, since;
+    char release[DIGEST_LEN + 1];
+    const char *files;             /* their digest, or NULL */
+    bool edited;                   /* other files wait for a reload */
+    const char *refusal, *standby; /* the reasons, or NULL */
 };
 
 /** Steps of orchestrated sagas that need an operator's attention. */
@@ -279,8 +279,9 @@ struct status_report {
     size_t nactivity;
     struct status_compaction *compactions; /* by topic */
     size_t ncompactions;
-    struct status_script *scripts; /* by host */
-    size_t nscripts;
+    struct release_head head;
+    struct status_host *hosts;
+    size_t nhosts;
     struct status_deadlines *deadlines;
     size_t ndeadlines;
     int64_t deadline_us; /* current time on the deadlines' clock */
@@ -315,7 +316,9 @@ struct status_request {
     const struct status_report *before;
     bool lacks_names; /* first_names_read has not seen the scripts */
     bool checks_disk; /* even if no consumer is stalled */
-    bool local_files; /* the scripts are a folder's, and not a host's */
+    /* The digest of the local files; "" if they do not load, NULL without any.
+     */
+    const char *files;
 };
 
 /**

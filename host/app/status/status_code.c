@@ -5,8 +5,8 @@
 #define FAMILY "status/"
 
 static const char *const NAMES[] = {
-#define NAME_OF_CHANGE(name, word, start, reload) "plan/" word,
-#define NAME_OF_STATUS(name, word)                FAMILY word,
+#define NAME_OF_CHANGE(name, word, verdict) "plan/" word,
+#define NAME_OF_STATUS(name, word)          FAMILY word,
     CHANGE_MAP(NAME_OF_CHANGE) STATUS_CODE_MAP(NAME_OF_STATUS)
 #undef NAME_OF_CHANGE
 #undef NAME_OF_STATUS

@@ -30,6 +30,8 @@
     X(DEADLINES_OVERDUE, "deadlines_overdue")                                  \
     X(JOBS_FAILED, "jobs_failed")                                              \
     X(JOBS_BLOCKED, "jobs_blocked")                                            \
+    X(JOBS_CONFIG, "jobs_config")                                              \
+    X(JOBS_READ, "jobs_read")                                                  \
     X(JOBS_PAUSED, "jobs_paused")                                              \
     X(JOBS_OVERDUE, "jobs_overdue")                                            \
     X(JOB_REQUESTS_DEAD, "job_requests_dead")                                  \
@@ -51,6 +53,8 @@
     X(TOPIC_HELD, "topic_held")                                                \
     X(SOURCE_UNREADABLE, "source_unreadable")                                  \
     X(RELOAD_REFUSED, "reload_refused")                                        \
+    X(STANDBY, "standby")                                                      \
+    X(DEPLOYMENT_INTERRUPTED, "deployment_interrupted")                        \
     X(SCRIPTS_INVALID, "scripts_invalid")                                      \
     X(TABLE_LOCKED, "table_locked")                                            \
     X(DISK_FULL, "disk_full")                                                  \
@@ -76,7 +80,7 @@
     X(RESTART_UNSET, "restart_unset")                                          \
     X(JOBS_PRIORITY, "jobs_priority")                                          \
     X(JOBS_THROTTLED, "jobs_throttled")                                        \
-    X(JOBS_GAP, "jobs_gap")                                                    \
+    X(JOBS_REMOVED, "jobs_removed")                                            \
     X(RELAY_OFF, "relay_off")                                                  \
     X(TAG_PENDING, "tag_pending")                                              \
     X(TOPIC_OFF, "topic_off")                                                  \
@@ -86,13 +90,14 @@
     X(TABLE_GROWTH, "table_growth")                                            \
     X(LONG_TRANSACTION, "long_transaction")                                    \
     X(INDEXES_PENDING, "indexes_pending")                                      \
+    X(RELOAD_PENDING, "reload_pending")                                        \
     X(FILES_DIFFER, "files_differ")
 
 /** A report also repeats findings of the plan. They come first, so that each
  * has the value of its enum change. */
 enum status_code {
-#define CODE_OF_CHANGE(name, word, start, reload) CODE_PLAN_##name,
-#define CODE_OF_STATUS(name, word)                CODE_##name,
+#define CODE_OF_CHANGE(name, word, verdict) CODE_PLAN_##name,
+#define CODE_OF_STATUS(name, word)          CODE_##name,
     CHANGE_MAP(CODE_OF_CHANGE) STATUS_CODE_MAP(CODE_OF_STATUS)
 #undef CODE_OF_CHANGE
 #undef CODE_OF_STATUS

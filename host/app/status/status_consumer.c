@@ -1,7 +1,6 @@
 #include "app/status/status_consumer.h"
 
 #include "app/deploy/facts/manifest.h"
-#include "app/deploy/facts/own_code.h"
 #include "app/status/status_backlog.h"
 #include "app/status/status_lock.h"
 #include "base/map.h"
@@ -118,39 +117,15 @@ static struct status_consumer *add_consumer(struct status_reading *reading,
     return consumer;
 }
 
-/* The next deployment stores the new fingerprint without a note. */
-static enum status excuse_typed_events(const struct status_reading *reading,
-                                       const struct declaration *d,
-                                       const struct stored_fingerprint *stored,
-                                       struct fingerprint_change *change,
-                                       struct diag *diag)
-{
-    struct application *app = reading->app;
-    struct arena *arena = &reading->report->arena;
-    const struct state_table state = state_table_of(app->db,
-                                                    &app->settings->names);
-    const char *entry = NULL;
-    enum status status;
-
-    if (change->verdict != FINGERPRINT_OLDER_CODE || d->own_version[0] == '\0')
-        return STATUS_OK;
-    status = manifest_read_entry(&state, d->name, OWN_CODE_KEY, arena, &entry,
-                                 diag);
-    if (status == STATUS_OK && own_code_explains(entry, d, stored, arena))
-        *change = (struct fingerprint_change){.verdict = FINGERPRINT_EQUAL};
-    return status;
-}
-
-static enum status compare(const struct status_reading *reading,
-                           struct status_consumer *consumer,
-                           const struct stored_fingerprint *stored,
-                           struct diag *diag)
+static void compare(const struct status_reading *reading,
+                    struct status_consumer *consumer,
+                    const struct stored_fingerprint *stored)
 {
     const struct declaration *declaration = status_consumer_declaration(
         reading->request, consumer);
 
     if (declaration == NULL)
-        return STATUS_OK;
+        return;
     consumer->rebuildable = declaration->kind == DECLARATION_PROJECTION ||
                             declaration->resettable;
     if (declaration->tables_file != NULL)
@@ -160,8 +135,6 @@ static enum status compare(const struct status_reading *reading,
         consumer->change = fingerprint_compare(stored,
                                                &declaration->fingerprint);
     consumer->has_other_code = stored->has_note;
-    return excuse_typed_events(reading, declaration, stored, &consumer->change,
-                               diag);
 }
 
 static enum status take_consumer(void *arg, struct db_rows *row,
@@ -175,6 +148,7 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     const char *id;
     bool added;
 
+    (void)diag;
     if (!wanted(lookup->reading, name))
         return STATUS_OK;
     id = arena_string(arena, db_get_text(row, 0));
@@ -193,7 +167,8 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     if (!db_is_null(row, 5))
         consumer->epoch = db_get_int64(row, 5);
     consumer->state_since = db_get_timestamp(row, 6);
-    return compare(lookup->reading, consumer, &stored, diag);
+    compare(lookup->reading, consumer, &stored);
+    return STATUS_OK;
 }
 
 static void add_new_consumers(struct status_reading *reading)

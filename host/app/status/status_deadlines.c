@@ -37,6 +37,9 @@ static enum status take_type(void *arg, struct db_rows *row, struct diag *diag)
     d->overdue_at = db_is_null(row, 5) ? 0 : db_get_timestamp(row, 5);
     d->next_at = db_is_null(row, 6) ? 0 : db_get_timestamp(row, 6);
     d->dead_host = db_get_int64(row, 7);
+    d->waits = db_is_null(row, 8)
+                   ? NULL
+                   : arena_string(&report->arena, db_get_text(row, 8));
     return STATUS_OK;
 }
 
@@ -157,7 +160,7 @@ static void overdue_problem(const struct status_report *report,
         buffer_append_string(sentence, "; no script declares the saga");
     else if (!status_word_is_in(consumer, CONSUMER_RUNNING))
         buffer_printf(sentence, "; none fires while it is %s", consumer->state);
-    else if (consumer->nowners == 0 && report->nscripts > 0)
+    else if (consumer->nowners == 0 && report->nhosts > 0)
         buffer_append_string(
             sentence, "; no host has claimed it, so see the hosts' logs");
     else if (consumer->nowners == 0)
@@ -257,6 +260,10 @@ void status_deadlines_problems(struct status_report *report)
     for (size_t i = 0; i < report->ndeadlines; i++) {
         const struct status_deadlines *d = &report->deadlines[i];
 
+        if (d->waits != NULL)
+            status_word_say(report, true, CODE_DEADLINES_OVERDUE,
+                            "a deadline of saga '%s' has not fired: %s",
+                            d->type, d->waits);
         if (d->dead > 0) {
             dead_problem(d, &sentence);
             status_word_keep(report, true, CODE_DEADLINES_DEAD, &sentence);

@@ -52,13 +52,10 @@ void status_declaration_halted(const struct status_consumer *consumer,
 void status_declaration_warn(const struct status_consumer *consumer,
                              struct buffer *sentence)
 {
-    buffer_printf(sentence,
-                  "%s '%s' will be halted by the next start of the "
-                  "host: ",
+    buffer_printf(sentence, "%s '%s' cannot continue with these scripts: ",
                   consumer->type, consumer->name);
     what_changed(consumer, sentence);
-    /* a change can be accepted only after the halt */
-    buffer_append_string(sentence, "; once it is halted, ");
+    buffer_append_string(sentence, "; ");
     what_to_do(consumer, sentence);
     fingerprint_describe_tables(&consumer->change, consumer->tables,
                                 consumer->name, sentence);
@@ -81,8 +78,7 @@ void status_declaration_note(const struct status_consumer *consumer,
                       consumer->type, consumer->name);
     } else if (consumer->forecast == FORECAST_REBUILD) {
         buffer_printf(
-            sentence,
-            "%s '%s' will be rebuilt %s because of on_change: ", consumer->type,
+            sentence, "%s '%s' will be rebuilt %s because ", consumer->type,
             consumer->name,
             consumer->table_in_use
                 ? "once its table is free and a host runs these scripts,"

@@ -217,17 +217,28 @@ static void consumer_members(struct result *r, const void *value)
 
 /* --- the rest ------------------------------------------------------------- */
 
-static void script_members(struct result *r, const void *value)
+static void host_members(struct result *r, const void *value)
 {
-    const struct status_script *script = value;
+    const struct status_host *host = value;
 
-    result_string(r, "host", script->host);
-    /* a host whose first version was refused runs none */
-    result_string(r, "version", script->version != NULL ? script->version : "");
-    result_time(r, "since", script->since);
-    result_string(r, "changes", script->changes != NULL ? script->changes : "");
-    result_time(r, "refused_at|null", script->refused_at);
-    result_string(r, "error|null", script->error);
+    result_string(r, "id", host->id);
+    result_string(r, "host", host->machine);
+    result_string(r, "version", host->release);
+    result_time(r, "since", host->since);
+    result_string(r, "files|null", host->files);
+    result_bool(r, "edited", host->edited);
+    result_string(r, "error|null", host->refusal);
+    result_string(r, "standby|null", host->standby);
+}
+
+static void release_members(struct result *r, const void *value)
+{
+    const struct release_row *row = value;
+
+    result_integer(r, "deployment", row->number);
+    result_string(r, "digest", row->digest);
+    result_string(r, "origin", release_origin_word(row->origin));
+    result_time(r, "deployed_at", row->at);
 }
 
 static void deadline_failure_members(struct result *r, const void *value)
@@ -367,9 +378,14 @@ static void report_members(struct result *r, const void *value)
     if (known(r, "sagas", UNREAD_SAGAS))
         result_list(r, "sagas", RESULT_OF(*s->sagas, saga_members), s->sagas,
                     s->nsagas);
-    if (known(r, "scripts", UNREAD_SCRIPTS))
-        result_list(r, "scripts", RESULT_OF(*s->scripts, script_members),
-                    s->scripts, s->nscripts);
+    if (known(r, "release", UNREAD_HOSTS) &&
+        result_if(r, s->head.current.number > 0))
+        result_object(r, "release?",
+                      RESULT_OF(s->head.current, release_members),
+                      &s->head.current);
+    if (known(r, "scripts", UNREAD_HOSTS))
+        result_list(r, "scripts", RESULT_OF(*s->hosts, host_members), s->hosts,
+                    s->nhosts);
     result_words(r, "problems", s->problems, s->nproblems);
     findings_member(r, s);
     result_words(r, "notes", s->notes, s->nnotes);

@@ -2,6 +2,7 @@
 
 #include "app/status/status_part.h"
 #include "app/status/status_problem.h"
+#include "app/status/status_release.h"
 
 #include <strings.h>
 
@@ -112,13 +113,36 @@ static void write_sagas(struct exposition *e,
     }
 }
 
+static void write_release(struct exposition *e,
+                          const struct status_report *report)
+{
+    int64_t refused = 0, standby = 0, differ = 0, edited = 0;
+
+    for (size_t i = 0; i < report->nhosts; i++) {
+        refused += report->hosts[i].refusal != NULL;
+        standby += report->hosts[i].standby != NULL;
+        differ += status_release_differs(report, &report->hosts[i]);
+        edited += report->hosts[i].edited;
+    }
+    exposition_gauge(e, "scripts_refused", refused,
+                     "Hosts whose files were refused");
+    exposition_gauge(e, "scripts_differing", differ,
+                     "Hosts whose files are not the current release");
+    exposition_gauge(e, "scripts_edited", edited,
+                     "Hosts whose edited files wait for a reload");
+    exposition_gauge(e, "hosts_standby", standby,
+                     "Hosts that cannot run the current release");
+    exposition_gauge(
+        e, "deployment_interrupted", status_release_is_interrupted(report),
+        "Whether a deployment was interrupted after its first change");
+    exposition_labels(e, "release", report->head.current.digest);
+    exposition_gauge(e, "deployment", report->head.current.number,
+                     "The number of the current release's deployment");
+}
+
 void status_metrics_write(const struct status_report *report,
                           const struct script *script, struct exposition *e)
 {
-    int64_t refused = 0;
-
-    for (size_t i = 0; i < report->nscripts; i++)
-        refused += report->scripts[i].refused_at != 0;
     exposition_labels(e, "version", MOONTIDE_VERSION);
     exposition_gauge(e, "build_info", 1, "The version of this host");
     exposition_labels(e, NULL);
@@ -126,9 +150,8 @@ void status_metrics_write(const struct status_report *report,
                      "Problems that moontide status reports");
     exposition_gauge(e, "tables_locked", (int64_t)report->locks.tables.count,
                      "Tables that another session keeps from being read");
-    if ((report->unread & UNREAD_SCRIPTS) == 0)
-        exposition_gauge(e, "scripts_refused", refused,
-                         "Hosts that refused the latest scripts");
+    if ((report->unread & UNREAD_HOSTS) == 0)
+        write_release(e, report);
     for (size_t i = 0; i < report->ntopics; i++)
         write_topic(e, &report->topics[i]);
     for (size_t i = 0; i < report->nconsumers; i++)

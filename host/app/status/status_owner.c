@@ -1,15 +1,9 @@
 #include "app/status/status_owner.h"
 
 #include "app/status/status_word.h"
-#include "engine/rows/reservation.h"
 
 /* A host that is restarting gets this long to take its partitions. */
 #define GRACE_US (10 * CLOCK_SECOND)
-
-/* A host that will go back by itself stores another reason. */
-#define ABANDONED                                                              \
-    OWNER_ABANDONED                                                            \
-    "; set deploy.abandon_after to let hosts go back by themselves"
 
 #include "sql_statements.h"
 
@@ -68,53 +62,6 @@ static enum status take(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status take_abandoned(void *arg, struct db_rows *row,
-                                  struct diag *diag)
-{
-    struct status_report *report = arg;
-    struct status_consumer *consumer = consumer_of(report, db_get_text(row, 0),
-                                                   db_get_text(row, 1));
-    const char *reason = db_is_null(row, 2) ? ABANDONED
-                                            : arena_string(&report->arena,
-                                                           db_get_text(row, 2));
-
-    (void)diag;
-    if (consumer == NULL)
-        return STATUS_OK;
-    consumer->abandoned = true;
-    status_word_say(report, true, CODE_STALLED, "%s '%s' has stopped: %s",
-                    consumer->type, consumer->name, reason);
-    status_word_classify(report, consumer->name, 0, reason);
-    return STATUS_OK;
-}
-
-static enum status read_reservation(struct status_reading *reading,
-                                    struct status_consumer *consumer,
-                                    struct diag *diag)
-{
-    const struct application *app = reading->app;
-    const struct consumer_name name = {consumer->type, consumer->name};
-    struct arena *arena = &reading->report->arena;
-    struct buffer cause = BUFFER_EMPTY;
-    struct reservation all;
-    struct owner owner;
-    enum status status = owner_read(app->db, &name, &owner, diag);
-
-    if (status != STATUS_OK || !owner.is_reserved)
-        return status;
-    status = reservation_read(&reading->report->state, &owner, owner.version,
-                              arena, &all, diag);
-    if (status != STATUS_OK || all.awaited.count == 0)
-        return status;
-    buffer_printf(&cause,
-                  "it waits before events such as '" TEXT_FORMAT
-                  "', " RESERVATION_REMEDY,
-                  TEXT_ARGS(all.awaited.types[0]));
-    consumer->reserved = arena_string(arena, buffer_text(&cause));
-    buffer_free(&cause);
-    return STATUS_OK;
-}
-
 static enum status find_silent(const struct status_reading *reading,
                                struct diag *diag)
 {
@@ -141,21 +88,6 @@ enum status status_owners_read(struct status_reading *reading,
                                       take, reading->report, diag);
 
     return status == STATUS_OK ? find_silent(reading, diag) : status;
-}
-
-enum status status_owners_explain(struct status_reading *reading,
-                                  struct diag *diag)
-{
-    const struct application *app = reading->app;
-    enum status status = owner_each_abandoned(app->db, take_abandoned,
-                                              reading->report, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < reading->report->nconsumers;
-         i++)
-        if (reading->report->consumers[i].lag > 0)
-            status = read_reservation(reading, &reading->report->consumers[i],
-                                      diag);
-    return status;
 }
 
 bool status_owner_missing(const struct status_consumer *consumer)

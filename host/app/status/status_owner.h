@@ -23,8 +23,4 @@ bool status_owner_lives(const struct status_consumer *consumer);
 void status_owner_name(const struct status_consumer *consumer,
                        struct buffer *out);
 
-/** Finds the consumers that no host will run, or that wait for an older one. */
-enum status status_owners_explain(struct status_reading *reading,
-                                  struct diag *diag) MUST_CHECK;
-
 #endif

@@ -1,6 +1,5 @@
 #include "app/status/status_plan.h"
 
-#include "app/deploy/facts/own_code.h"
 #include "app/deploy/plan/plan.h"
 #include "app/deploy/plan/plan_aggregates.h"
 #include "app/status/status_lock.h"
@@ -17,13 +16,14 @@ static bool awaits_verdict(const struct status_consumer *consumer)
 static enum status_forecast forecast_of(const struct plan *plan,
                                         const char *name)
 {
-    const enum verdict start = plan_start_of(plan, name);
+    const enum verdict verdict = plan_verdict_of(plan, name);
 
-    if (start == VERDICT_REFUSE || plan_has(plan, CHANGE_NOT_CHECKED, name))
-        return FORECAST_UNKNOWN;
-    if (start == VERDICT_HALT)
+    if (plan_has(plan, CHANGE_DECLARATION, name) ||
+        plan_has(plan, CHANGE_TOTALS, name))
         return FORECAST_HALT;
-    return start == VERDICT_REBUILD ? FORECAST_REBUILD : FORECAST_NONE;
+    if (verdict == VERDICT_REFUSE || plan_has(plan, CHANGE_NOT_CHECKED, name))
+        return FORECAST_UNKNOWN;
+    return verdict == VERDICT_REBUILD ? FORECAST_REBUILD : FORECAST_NONE;
 }
 
 enum status status_plan_forecast(struct status_reading *reading,
@@ -89,7 +89,6 @@ static bool is_reported(const struct finding *f,
     case CHANGE_DECLARATION: /* the consumers' own problems and notes */
     case CHANGE_TOTALS:
     case CHANGE_STOPPED:
-    case CHANGE_KEPT_TABLE:
     case CHANGE_STEP:
     case CHANGE_FAILING:
     case CHANGE_REMOVED:
@@ -119,12 +118,9 @@ static void refer_to_plan(const struct plan *plan, struct status_report *report)
     for (const struct declaration *d = list; d < list + count; d++) {
         const char *was = manifest_get(&plan->previous, d->name,
                                        MANIFEST_VERSION);
-        const char *same = own_code_version(
-            manifest_get(&plan->previous, d->name, OWN_CODE_KEY), d,
-            &report->arena);
 
         if (d->kind == DECLARATION_SAGA && was != NULL &&
-            strcmp(was, same != NULL ? same : d->version) != 0)
+            strcmp(was, d->version) != 0)
             status_word_say(report, false, CODE_NEEDS_PLAN,
                             "saga '%s' has changed; `moontide plan` shows "
                             "whether it can continue",
@@ -148,10 +144,9 @@ static void add_findings(struct application *app, struct status_report *report)
                         diag.message);
     for (size_t i = 0; i < plan.count; i++) {
         const struct finding *f = &plan.findings[i];
-        const enum verdict start = plan_verdict(f->change, PLAN_START);
         const enum status_code code = (enum status_code)f->change;
 
-        if (start == VERDICT_ALLOW || start == VERDICT_REBUILD ||
+        if (f->verdict == VERDICT_ALLOW || f->verdict == VERDICT_REBUILD ||
             is_reported(f, report))
             continue;
         /* Nothing else explains the pause of such an inbox. */
@@ -163,8 +158,8 @@ static void add_findings(struct application *app, struct status_report *report)
             status_word_say(report, false, code, "%s", f->message);
         else
             status_word_say(report, false, code, "the next start %s: %s",
-                            start == VERDICT_REFUSE ? "will be refused"
-                                                    : "will report",
+                            f->verdict >= VERDICT_ACCEPT ? "will be refused"
+                                                         : "will report",
                             f->message);
     }
     refer_to_plan(&plan, report);

@@ -5,7 +5,7 @@
 #include "app/status/status_failure.h"
 #include "app/status/status_owner.h"
 #include "app/status/status_rate.h"
-#include "app/status/status_scripts.h"
+#include "app/status/status_release.h"
 #include "app/status/status_table_source.h"
 #include "app/status/status_word.h"
 #include "engine/rows/registry.h"
@@ -79,22 +79,17 @@ static const char *stall_cause(const struct status_report *report,
 {
     if (consumer->table_in_use)
         return "another session delays the change of its table; see the notes";
-    if (consumer->reserved != NULL && !status_owner_missing(consumer))
-        return consumer->reserved;
-    if (consumer->abandoned)
-        return "it has stopped, and another problem gives the reason";
     if (report->locks.met && !status_owner_missing(consumer))
         return "a locked table may stop it";
     if (consumer->nowners > 0)
         return status_owner_missing(consumer)
-                   ? "the lease of its host has expired; start `moontide run` "
-                     "with the scripts that were deployed last"
+                   ? "the lease of its host has expired; start `moontide run`"
                    : "its host is stalled or has just stopped, or it waits for "
                      "a lock; see the host's log";
-    if ((report->unread & UNREAD_SCRIPTS) != 0)
+    if ((report->unread & UNREAD_HOSTS) != 0)
         return "no host has claimed it";
-    return report->nscripts > 0 ? "no host has claimed it; see the hosts' logs"
-                                : "check that `moontide run` is running";
+    return report->nhosts > 0 ? "no host has claimed it; see the hosts' logs"
+                              : "check that `moontide run` is running";
 }
 
 /* The cause, with the session or host that is responsible. */
@@ -112,8 +107,7 @@ static const char *stall_detail(struct status_report *report,
             consumer->lock_holder);
     } else {
         buffer_append_string(&text, stall_cause(report, consumer));
-        if (!consumer->table_in_use && consumer->reserved == NULL &&
-            !consumer->abandoned)
+        if (!consumer->table_in_use)
             status_owner_name(consumer, &text);
     }
     detail = arena_string(&report->arena, buffer_text(&text));
@@ -303,7 +297,7 @@ void status_problem_find(const struct status_request *request,
                         request->script_error);
         status_word_classify(report, NULL, 0, NULL);
     }
-    status_scripts_problems(report);
+    status_release_judge(request, report);
     status_table_source_problems(report);
     for (size_t i = 0; i < report->ntopics; i++) {
         const struct status_topic *topic = &report->topics[i];

@@ -143,7 +143,7 @@ static bool may_be_stalled(const struct status_report *report,
 {
     return consumer->lag > 0 && consumer->stalled_polls == polls - 1 &&
            consumer->blocking == 0 && !status_owner_missing(consumer) &&
-           (consumer->nowners > 0 || report->nscripts > 0 ||
+           (consumer->nowners > 0 || report->nhosts > 0 ||
             consumer->owners_unread);
 }
 

@@ -1,9 +1,9 @@
 #include "app/status/status_saga.h"
 
-#include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/facts/step_order.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/status/status_word.h"
+#include "model/saga/saga_declared.h"
 #include "model/saga/saga_list.h"
 #include "model/saga/saga_restart.h"
 #include "model/saga/saga_step_store.h"
@@ -69,7 +69,8 @@ static enum status find_undeclared(struct application *app,
 
     for (size_t i = 0; status == STATUS_OK && i < request->ndeclarations; i++) {
         const struct declaration *d = &request->declarations[i];
-        struct saga_declared steps = removed_steps_of(app, d, false);
+        struct saga_declared steps = {
+            .db = app->db, .names = &app->settings->names, .declaration = d};
 
         if (request->consumer != NULL &&
             strcmp(request->consumer, d->name) != 0)

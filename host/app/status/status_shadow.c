@@ -27,10 +27,9 @@ static void write_note(const struct shadow *s, struct buffer *out)
             (long long)percent(s), (long long)(s->behind > 0 ? s->behind : 0),
             s->hosts > 0 ? "" : "; no host runs the scripts of this rebuild");
     else if (s->phase == SHADOW_KEPT)
-        buffer_printf(out,
-                      "keeps its previous table as %s until %.19s, for "
-                      "`moontide rebuild %s --rollback`",
-                      s->table, until, s->projection);
+        buffer_printf(
+            out, "keeps its previous table as %s until %.19s, for a rollback",
+            s->table, until);
     else
         buffer_printf(out, "is completing a side-by-side rebuild (%s)",
                       shadow_phase_word(s->phase));
@@ -47,7 +46,6 @@ static void describe(const struct shadow *s, const struct declaration *d,
 {
     struct buffer text = BUFFER_EMPTY;
     struct status_shadow *own = arena_alloc(&report->arena, sizeof(*own));
-    bool blocked;
 
     *own = (struct status_shadow){
         .phase = shadow_phase_word(s->phase),
@@ -62,22 +60,12 @@ static void describe(const struct shadow *s, const struct declaration *d,
     consumer->side_by_side = own;
     write_note(s, &text);
     status_word_keep(report, false, CODE_SIDE_BY_SIDE, &text);
-    if (d != NULL && side_by_side_defers(s, d))
+    if (d != NULL &&
+        (side_by_side_defers(s, d) ||
+         (s->phase == SHADOW_BUILDING && shadow_matches(s, &d->fingerprint))))
         consumer->awaits_switch = true;
-    blocked = shadow_step_obstacle(s, &text);
-    if (!blocked && d != NULL &&
-        consumer->change.verdict == FINGERPRINT_CHANGED &&
-        side_by_side_is_previous(s, d))
-        buffer_printf(&text,
-                      "projection '%s' has switched tables, but these scripts "
-                      "are its previous version; deploy the current scripts, "
-                      "or run `moontide rebuild %s --rollback` to reuse the "
-                      "kept table, or --side-by-side to replay the history",
-                      s->projection, s->projection);
-    if (text.len > 0)
-        status_word_keep(
-            report, true,
-            blocked ? CODE_SIDE_BY_SIDE_BLOCKED : CODE_PLAN_KEPT_TABLE, &text);
+    if (shadow_step_obstacle(s, &text))
+        status_word_keep(report, true, CODE_SIDE_BY_SIDE_BLOCKED, &text);
     buffer_free(&text);
 }
 

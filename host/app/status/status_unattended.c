@@ -13,7 +13,7 @@ bool status_unattended_confirm(const struct status_reading *reading,
 {
     struct status_report *report = reading->report;
     const int64_t until = report->taken_us +
-                          (report->nscripts > 0 && !report->locks.met
+                          (report->nhosts > 0 && !report->locks.met
                                ? PATIENCE_US
                                : 0);
     bool unattended = true;
@@ -46,8 +46,8 @@ void status_unattended_say(struct status_report *report, enum status_code code,
         "%s '%s' has due %s, but none was attempted in the last %d s; %s",
         owner, name, work, (int)(STATUS_UNATTENDED_US / CLOCK_SECOND),
         report->locks.met ? "a locked table may stop the hosts"
-        : report->nscripts > 0
-            ? "check the logs and scripts of the running hosts"
+        : report->nhosts > 0
+            ? "check the logs of the running hosts"
             : "start a host with `moontide run`, or wait for the hosts to "
               "reconnect after a database outage");
 }

@@ -5,6 +5,7 @@
 #include "driver/db/db_core.h"
 #include "driver/db/db_on_commit.h"
 #include "driver/db/db_script_limit.h"
+#include "driver/db/db_script_watch.h"
 #include "driver/db/db_yield.h"
 #include "driver/db/url.h"
 
@@ -222,14 +223,8 @@ int64_t db_round_trips(const struct db *db)
 void db_deadline(struct db *db, int64_t at_us)
 {
     db->deadline = at_us;
-    db->deadline_yields = false;
+    db_script_watch_begin(db, at_us);
     db->driver->deadline(db->session, at_us);
-}
-
-void db_deadline_to_yield(struct db *db, int64_t at_us)
-{
-    db_deadline(db, at_us);
-    db->deadline_yields = true;
 }
 
 enum status db_lock_wait(struct db *db, enum db_wait wait, struct diag *diag)

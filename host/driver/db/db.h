@@ -161,9 +161,6 @@ int64_t db_round_trips(const struct db *db);
  * running at `at_us` (clock_monotonic) is interrupted and returns FAILED. 0
  * removes the limit. */
 void db_deadline(struct db *db, int64_t at_us);
-/** Like db_deadline, but the statement returns CONFLICT, because the caller
- * will repeat it in another transaction. */
-void db_deadline_to_yield(struct db *db, int64_t at_us);
 
 /** How long a statement waits for a row lock. */
 enum db_wait {

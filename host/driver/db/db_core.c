@@ -70,10 +70,7 @@ enum status db_core_record_status(struct db *db, enum status status,
             clash.constraint);
     }
     db->race_failed = false;
-    if (status == STATUS_FAILED && db->deadline_yields)
-        status = diag_set(diag, STATUS_CONFLICT,
-                          "a slow statement starts again in a transaction of "
-                          "its own");
+
     status = db_script_watch_judge(db, status, diag);
     db_core_blame(DB_HOST, status, diag);
     db_patience_record(db, diag);
@@ -180,7 +177,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
         return status;
     if (db_patience_check(db, sql, diag) != STATUS_OK)
         return db_core_record_status(db, diag->status, diag);
-    db_script_watch_show(db, sql->origin);
+    db_script_watch_show(db, sql->origin, sql->text);
     if (!sql->reads)
         db_core_writes(db);
     phase = db_meter_begin(db);

@@ -50,10 +50,10 @@ struct db {
     bool doomed;          /* every call returns `failure` */
     bool broken; /* ending a savepoint failed; only db_rollback helps */
     enum db_wait lock_wait;
-    enum db_wait yield;   /* see driver/db/db_yield.h */
-    int64_t deadline;     /* statement deadline, a monotonic time; 0: none */
-    bool deadline_yields; /* see db_deadline_to_yield */
-    int64_t script_limit; /* driver/db/db_script_limit.c */
+    enum db_wait yield; /* see driver/db/db_yield.h */
+    int64_t deadline;   /* statement deadline, a monotonic time; 0: none */
+
+    int64_t script_limit;                 /* driver/db/db_script_limit.c */
     struct db_script_watch *script_watch; /* or NULL */
     int64_t asked_at;  /* monotonic time of db_clock's last query; 0: never */
     int64_t queued_at; /* of the query of db_clock_queue */

@@ -10,7 +10,8 @@ static enum status take_answer(void *arg, struct db_rows *row,
 
     (void)diag;
     if (db->guard.open.judge != NULL)
-        db->guard.failed = db->guard.open.judge(row, &db->guard.failure) !=
+        db->guard.failed = db->guard.open.judge(db->guard.open.arg, row,
+                                                &db->guard.failure) !=
                            STATUS_OK;
     db->guard.open.judge = NULL;
     return STATUS_OK;
@@ -18,8 +19,11 @@ static enum status take_answer(void *arg, struct db_rows *row,
 
 static enum status ask(struct db *db, struct diag *diag)
 {
-    return db_queue_query(db, DB_BIND(db->guard.open.query), take_answer, db,
-                          -1, diag);
+    const struct db_guard *open = &db->guard.open;
+
+    return db_queue_query(
+        db, DB_BIND_N(open->query, open->params, open->query_params),
+        take_answer, db, -1, diag);
 }
 
 void db_guard(struct db *db, const struct db_guard *guard)
@@ -33,6 +37,12 @@ const struct diag *db_guard_failure(const struct db *db)
     return db->guard.failed ? &db->guard.failure : NULL;
 }
 
+void db_guard_end(struct db *db)
+{
+    db->guard.open.judge = NULL;
+    db->guard.failed = false;
+}
+
 bool db_guard_is_alone(const struct db *db)
 {
     return db->queue.count == 1 && db->queue.items[0].reader.fn == take_answer;
@@ -40,17 +50,18 @@ bool db_guard_is_alone(const struct db *db)
 
 enum status db_guard_settle(struct db *db, struct diag *diag)
 {
+    const struct db_guard *open = &db->guard.open;
     enum status status;
 
-    if (db->guard.open.judge == NULL)
+    if (open->judge == NULL)
         return STATUS_OK;
     /* A rollback may have dropped the queued query. */
     status = ask(db, diag);
-    if (status == STATUS_OK && db->guard.open.assertion != NULL)
+    if (status == STATUS_OK && open->assertion != NULL)
         return db_queue(
             db,
-            DB_BIND(db->guard.open.assertion, db_integer(db->guard.open.limit)),
-            1, -1, diag);
+            DB_BIND_N(open->assertion, open->params, open->assertion_params), 1,
+            -1, diag);
     if (status == STATUS_OK)
         status = db_core_prepare(db, diag);
     return status == STATUS_OK ? db_core_ready(db, diag) : status;

@@ -8,17 +8,17 @@
 
 #include "driver/db/db.h"
 
-/** Judges the query's row. It must not use the connection. */
-typedef enum status (*db_guard_fn)(struct db_rows *row, struct diag *diag);
-
-/** The statements are borrowed. */
+/** The statements, `arg` and the texts of `params` are borrowed. */
 struct db_guard {
-    const struct db_sql *query; /* has no parameters, and exactly one row */
-    db_guard_fn judge;
-    /** NULL without DB_SEES_EARLIER. It has one row unless `judge` would fail,
-     * given `limit` as its parameter. */
+    const struct db_sql *query; /* has exactly one row */
+    db_row_fn judge;            /* must not use the connection */
+    void *arg;
+    /** NULL without DB_SEES_EARLIER. It has one row unless `judge` would fail.
+     */
     const struct db_sql *assertion;
-    int64_t limit;
+    /** Each statement takes its number of them, from the first. */
+    struct db_value params[3];
+    size_t query_params, assertion_params;
 };
 
 /** Queues the query. If it gets no answer, the commit repeats it. Once `judge`
@@ -28,6 +28,9 @@ void db_guard(struct db *db, const struct db_guard *guard);
 
 /** The failure of `judge`, or NULL. */
 const struct diag *db_guard_failure(const struct db *db);
+
+/** Forgets the guard and its failure. Call it after db_rollback. */
+void db_guard_end(struct db *db);
 
 /** For db_flush: whether only the query is queued, which can wait for the next
  * statement. */

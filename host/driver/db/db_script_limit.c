@@ -17,16 +17,22 @@ static bool is_of_script(const struct db_queued *item)
 
 bool db_script_limit_begin(struct db *db)
 {
+    bool began = false;
+
     for (size_t i = 0; i < db->queue.count; i++) {
-        if (!is_of_script(&db->queue.items[i]))
+        const struct db_queued *item = &db->queue.items[i];
+
+        if (!is_of_script(item))
             continue;
-        db_script_watch_show(db, DB_SCRIPT);
-        if (db->script_limit == 0 || db->deadline != 0)
-            return false;
-        db_deadline(db, clock_monotonic() + db->script_limit);
-        return true;
+        if (db->script_limit != 0 && db->deadline == 0) {
+            db_deadline(db, clock_monotonic() + db->script_limit);
+            began = true;
+        }
+        db_script_watch_show(db, DB_SCRIPT,
+                             item->bulk ? text_of(item->table->name)
+                                        : item->sql.text);
     }
-    return false;
+    return began;
 }
 
 void db_script_limit_end(struct db *db, bool began)

@@ -2,9 +2,9 @@
  * Statements -- SQL text with the values of its parameters.
  *
  * A connection finds the statements of sql/ in its catalog, so a caller only
- * names one. This queues statement/owner_delete.sql with one parameter:
+ * names one. This queues statement/shadow_delete.sql with one parameter:
  *
- *   db_write(db, SQL(OWNER_DELETE, db_string(id)), diag);
+ *   db_write(db, SQL(SHADOW_DELETE, db_string(name)), diag);
  */
 #ifndef HOST_DRIVER_DB_DB_SQL_H
 #define HOST_DRIVER_DB_DB_SQL_H

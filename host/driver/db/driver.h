@@ -245,9 +245,6 @@ struct db_driver {
     void (*rows_close)(struct db_rows *rows);
     size_t (*columns)(const struct db_rows *rows);
     const char *(*column_name)(const struct db_rows *rows, size_t column);
-    /** Optional; see exact_origin. */
-    bool (*column_origin)(const struct db_rows *rows, size_t column,
-                          const char **table, const char **name);
     /** Optional; see db_rows_stop. */
     enum status (*rows_stop)(struct db_rows *rows, struct diag *diag);
     enum db_type (*column_type)(const struct db_rows *rows, size_t column);

@@ -8,13 +8,6 @@
 
 #define EXPONENT_DIGITS 4
 
-bool exact_origin(const struct db_rows *rows, size_t column, const char **table,
-                  const char **name)
-{
-    return rows->driver->column_origin != NULL &&
-           rows->driver->column_origin(rows, column, table, name);
-}
-
 bool exact_fits(double number)
 {
     char text[32];

@@ -62,9 +62,4 @@ bool exact_fits(double number);
 enum status exact_losses(struct db *db, int64_t *count,
                          struct diag *diag) MUST_CHECK;
 
-/** Finds the stored column that a result's column returns unchanged. False for
- * an expression. The names live as long as the result. */
-bool exact_origin(const struct db_rows *rows, size_t column, const char **table,
-                  const char **name);
-
 #endif

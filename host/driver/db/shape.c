@@ -1,6 +1,7 @@
 #include "driver/db/shape.h"
 
 #include "driver/db/db_core.h"
+#include "driver/db/placeholder.h"
 
 #include <strings.h>
 
@@ -68,6 +69,41 @@ void db_print_table(const struct db *db, const struct db_shape *shape,
                     struct buffer *out)
 {
     db->driver->print_table(db->session, shape, out);
+}
+
+/* Every driver indents the columns of CREATE TABLE, one on each line. */
+void db_print_column(const struct db *db, const struct db_shape_column *column,
+                     const char *separator, struct buffer *out)
+{
+    struct db_shape_column plain = *column;
+    struct buffer ddl = BUFFER_EMPTY;
+    const char *line;
+
+    plain.primary = false;
+    db_print_table(db, &(struct db_shape){"t", &plain, 1}, &ddl);
+    line = ddl.data + strcspn(ddl.data, "\n");
+    for (bool more = true; more; line += strcspn(line, "\n")) {
+        size_t len;
+
+        line += strspn(line, "\n ");
+        len = strcspn(line, "\n");
+        more = line[len - 1] == ',';
+        buffer_printf(out, "%.*s%s", (int)len - more, line,
+                      more ? separator : "");
+    }
+    buffer_free(&ddl);
+}
+
+const char *db_stored_name(const struct db *db, const char *name, int scale,
+                           struct arena *arena)
+{
+    char *units;
+
+    if (scale == 0 || placeholder_has_decimals(db_dialect(db)))
+        return name;
+    units = arena_alloc(arena, strlen(name) + sizeof(DB_UNITS_SUFFIX));
+    memcpy(stpcpy(units, name), DB_UNITS_SUFFIX, sizeof(DB_UNITS_SUFFIX));
+    return units;
 }
 
 void db_print_name(const struct db *db, const char *name, struct buffer *out)

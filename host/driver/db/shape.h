@@ -44,7 +44,26 @@ struct db_shape_column {
     bool in_place; /* has no index, so updates can stay in their page */
     /** From db_describe_table: the database's name for the type. */
     const char *declared;
+    /** From db_describe_table: the column from which a decimal is generated, or
+     * NULL. The shape omits that column, and shows its type and indexes here.
+     */
+    const char *units;
 };
+
+/* A database without decimals stores a price of 12.50 as 1250 in the column
+ * "price" DB_UNITS_SUFFIX, and generates the column "price" from it. */
+#define DB_UNITS_SUFFIX "__units"
+
+/** The column to write, and to read exactly, for a described column. */
+static inline const char *db_shape_stored(const struct db_shape_column *column)
+{
+    return column->units != NULL ? column->units : column->name;
+}
+
+/** The same for a declared column. `scale` is 0 unless it is a decimal. Returns
+ * `name`, or a text in `arena`. */
+const char *db_stored_name(const struct db *db, const char *name, int scale,
+                           struct arena *arena);
 
 struct db_shape {
     const char *name;
@@ -97,6 +116,11 @@ enum status db_describe_table(struct db *db, const char *name,
 /** Appends the statements that db_create_table would run. */
 void db_print_table(const struct db *db, const struct db_shape *shape,
                     struct buffer *out);
+
+/** Appends the definition of a column. If the database needs two columns for
+ * it, `separator` stands between them. */
+void db_print_column(const struct db *db, const struct db_shape_column *column,
+                     const char *separator, struct buffer *out);
 
 /** Appends a quoted table or column name as db_create_table stores it. Some
  * databases fold its case. */

@@ -87,7 +87,8 @@ static void print_columns(const struct db_shape *shape, struct buffer *out)
 {
     for (size_t i = 0; i < shape->ncolumns; i++) {
         buffer_append_string(out, i > 0 ? ", \"" : "\"");
-        for (const char *c = shape->columns[i].name; *c != '\0'; c++)
+        for (const char *c = db_shape_stored(&shape->columns[i]); *c != '\0';
+             c++)
             buffer_printf(out, "%c%s", *c, *c == '"' ? "\"" : "");
         buffer_append_char(out, '"');
     }
@@ -190,6 +191,10 @@ void table_rows_print_create(const struct db *db, const struct db_shape *shape,
         const char *remark = strstr(type, " for a ");
 
         buffer_append_string(out, i > 0 ? ", " : " (");
+        if (shape->columns[i].units != NULL) {
+            db_print_column(db, &shape->columns[i], ", ", out);
+            continue;
+        }
         print_columns(&(struct db_shape){NULL, &shape->columns[i], 1}, out);
         buffer_append_char(out, ' ');
         buffer_append(out, type,

@@ -83,9 +83,7 @@ bool db_url_is_memory(const char *url)
     return strcmp(url, FILE_PREFIX FILE_MEMORY) == 0;
 }
 
-/* Returns the URL's file path, or NULL if the URL does not name a plain
- * file. */
-static const char *path_of(const char *url)
+const char *db_url_file(const char *url)
 {
     if (strncmp(url, FILE_PREFIX, strlen(FILE_PREFIX)) != 0)
         return NULL;
@@ -98,7 +96,7 @@ static const char *path_of(const char *url)
 
 void db_url_pin(const char *url, struct buffer *out)
 {
-    const char *path = path_of(url);
+    const char *path = db_url_file(url);
     struct buffer real = BUFFER_EMPTY;
 
     if (path != NULL && path_resolve(path, &real, NULL, NULL))
@@ -110,14 +108,14 @@ void db_url_pin(const char *url, struct buffer *out)
 
 bool db_url_file_exists(const char *url)
 {
-    const char *path = path_of(url);
+    const char *path = db_url_file(url);
 
     return path != NULL && access(path, F_OK) == 0;
 }
 
 void db_url_resolve(const char *url, const char *folder, struct buffer *out)
 {
-    const char *path = path_of(url);
+    const char *path = db_url_file(url);
 
     if (path == NULL || path[0] == '/' || strcmp(folder, ".") == 0 ||
         folder[0] == '\0') {

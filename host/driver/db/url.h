@@ -85,4 +85,7 @@ bool db_url_same_place(const char *a, const char *b);
  * connection can read the tables of both. */
 bool db_url_same_but_schema(const char *a, const char *b);
 
+/** The URL's path, or NULL if the URL does not name a plain file. */
+const char *db_url_file(const char *url);
+
 #endif

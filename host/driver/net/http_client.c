@@ -219,7 +219,7 @@ static enum status check_url(struct http_transfer *t, const char *url,
         buffer_printf(&t->peer, "%s:%s", host, port);
         if (!is_allowed(allow, host) && !is_allowed(allow, t->peer.data))
             status = diag_set(
-                diag, STATUS_INVALID,
+                diag, STATUS_CONFIG,
                 "%s is not allowed; add it to http.allow in moontide.conf.lua",
                 t->peer.data);
         else if (t->client->options.loopback_only &&

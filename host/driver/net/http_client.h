@@ -62,7 +62,7 @@ enum status http_client_check(const char *const *allow,
 /** Whether the host of a URL is this machine, without asking a name server. */
 bool http_client_is_loopback(const char *host);
 
-/** INVALID: the request is malformed, or its host is not allowed. */
+/** INVALID: the request is malformed. CONFIG: its host is not allowed. */
 enum status http_client_start(struct http_client *client,
                               const struct http_request *request,
                               struct http_transfer **transfer,

@@ -62,7 +62,9 @@ static void log_entry(const struct consumer *c,
     }
     switch (e->status) {
     case UNDELIVERED_FAILED:
-        level = LOG_WARN;
+        level = failure_class_is(e->failure->class, FAILURE_READ_SOON)
+                    ? LOG_DEBUG
+                    : LOG_WARN;
         seconds = wait > 0 ? (double)wait / (double)CLOCK_SECOND : 0;
         if (e->failure_count == 0)
             snprintf(follows, sizeof(follows),
@@ -93,7 +95,8 @@ static void log_entry(const struct consumer *c,
 
 void entries_report_one(struct consumer *c, const struct undelivered_entry *e)
 {
-    observe_failed(c, e->failure);
+    if (!failure_class_is(e->failure->class, FAILURE_READ_SOON))
+        observe_failed(c, e->failure);
     if (e->status == UNDELIVERED_FAILED &&
         e->next_retry_at < c->retries.next_at)
         c->retries.next_at = e->next_retry_at;

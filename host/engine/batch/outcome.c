@@ -70,8 +70,19 @@ struct outcome outcome_of(struct consumer *c, const struct unit *unit,
             },
     };
 
-    if (failure->waits ||
-        (!failure->permanent && retry_policy_allows(retry, failures))) {
+    if (failure->waits && failure_class_is(failure->class, FAILURE_CONFIG)) {
+        const int64_t now = consumer_clock(c->env);
+
+        outcome.entry.status = UNDELIVERED_FAILED;
+        outcome.entry.next_retry_at = now +
+                                      failure_config_delay(
+                                          now - unit->message->occurred_at);
+    } else if (failure->waits && failure->snooze_us > 0) {
+        outcome.entry.status = UNDELIVERED_FAILED;
+        outcome.entry.next_retry_at = failure_due_at(consumer_clock(c->env),
+                                                     failure->snooze_us);
+    } else if (failure->waits ||
+               (!failure->permanent && retry_policy_allows(retry, failures))) {
         outcome.entry.status = UNDELIVERED_FAILED;
         outcome.entry.next_retry_at = outcome_retry_at(
             retry, unit->message, failures, consumer_clock(c->env));

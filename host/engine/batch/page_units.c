@@ -123,8 +123,7 @@ static void recorded_before(struct consumer *c, const struct message *message,
     }
 }
 
-/* Projections ignore a message without a key. Listeners and routes use its id
- * as the key. */
+/* A message without a key has its id as the key. */
 struct text page_units_key(struct consumer *c, const struct message *m)
 {
     char id[UUID_TEXT_LEN + 1];

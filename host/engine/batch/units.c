@@ -97,6 +97,13 @@ static bool unit_waits(struct consumer *c, const struct units_run *run,
     return true;
 }
 
+/* rebuild_finish.c publishes the results of a replay. Once that can have begun,
+ * it may have passed the key of a retry, so the retry publishes by itself. */
+static bool is_silent(const struct consumer *c)
+{
+    return c->replay.through != CHECKPOINT_NONE && !consumer_has_replayed(c);
+}
+
 static int64_t replay_epoch(const struct consumer *c)
 {
     return c->replay.through != CHECKPOINT_NONE ? c->row.epoch : 0;
@@ -155,7 +162,7 @@ static enum status begin(struct consumer *c, const struct unit *units,
     if (c->options.epoch != NULL)
         *c->options.epoch = c->row.epoch;
     if (ops->topic != NULL)
-        ops->topic(c->applier.self, c->topic_on);
+        ops->topic(c->applier.self, c->topic_on && !is_silent(c));
     status = ops->begin(c->applier.self, c->env->db, units, count,
                         replay_epoch(c), diag);
     if (status != STATUS_PERMANENT)

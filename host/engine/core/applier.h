@@ -78,16 +78,19 @@ enum apply_verdict {
 /** Whether a consumer may share a transaction with others. */
 enum applier_sharing {
     APPLIER_ALONE,
+    /* It queues statements of its own, so it needs a group of its own. */
+    APPLIER_APART,
     APPLIER_SHARES,
     /* It appends events. Readers cannot pass their positions until the commit,
      * so it runs last. */
     APPLIER_SHARES_LAST,
-    APPLIER_QUERIES, /* its handlers can see what earlier members wrote */
+
 };
 
 /** Selects the read models that a rebuild has not written again. */
 struct applier_stale {
     int64_t epoch; /* epoch of the rebuild */
+    bool silent;   /* `publish` follows, and writes the tombstones */
     size_t limit;  /* rows per call */
     /* If `held_by` is NULL, all stale read models are selected. If it is a
      * consumer id, only the keys with undelivered messages of that consumer in
@@ -110,10 +113,8 @@ struct applier_ops {
     bool needs_whole_pages;
     /** Optional. Checks that the declaration fits the stored data, before the
      * first batch and after each takeover. Runs in a transaction. REFUSED:
-     * nothing may be applied. `unowned` says that any version of the scripts
-     * may run the consumer (OWNER_ANY in engine/rows/owner.h). */
-    enum status (*fits)(void *self, struct db *db, bool unowned,
-                        struct diag *diag);
+     * nothing may be applied. */
+    enum status (*fits)(void *self, struct db *db, struct diag *diag);
     /** Optional. Whether the consumer declares this table. If a declared table
      * is missing, the error is not attributed to a message. */
     bool (*owns)(void *self, const char *table);
@@ -136,6 +137,8 @@ struct applier_ops {
     /** Optional. Whether the consumer may share a transaction, judged by what
      * its handlers have done so far. */
     enum applier_sharing (*shares)(void *self);
+    /** Optional. The table of its read models. */
+    const char *(*table)(void *self);
     /** Optional, before and after a batch. Says whether the batch runs in a
      * group's transaction (engine/step/group.h). */
     void (*join)(void *self, bool on);
@@ -183,6 +186,10 @@ struct applier_ops {
     enum status (*sweep)(void *self, struct db *db,
                          const struct applier_stale *stale,
                          struct buffer *after, bool *more, struct diag *diag);
+    /** Required with `sweep`, and called likewise after it. A replay writes no
+     * topic, so this appends the states that it has changed in the end. */
+    enum status (*publish)(void *self, struct db *db, struct buffer *after,
+                           bool *more, struct diag *diag);
     /** Returns the earliest due time (deadline_clock) of the deadlines set
      * since the last call, or INT64_MAX. NULL if the consumer has no
      * deadlines. */

@@ -123,11 +123,6 @@ bool attempt_slot_is_kept_alive(const struct attempt_slot *slot)
     return atomic_load_explicit(&slot->kept_alive, memory_order_relaxed) != 0;
 }
 
-bool attempt_slot_is_reloading(const struct attempt_slot *slot)
-{
-    return slot != NULL && atomic_load(&slot->reloading) != 0;
-}
-
 /* --- the supervisor's side ------------------------------------------------ */
 
 int64_t attempt_slot_ticked_at(const struct attempt_slot *slot)
@@ -143,12 +138,6 @@ int64_t attempt_slot_started_at(const struct attempt_slot *slot)
 void attempt_slot_keep_alive(struct attempt_slot *slot)
 {
     atomic_store_explicit(&slot->kept_alive, 1, memory_order_relaxed);
-}
-
-void attempt_slot_set_reloading(struct attempt_slot *slot, bool reloading)
-{
-    if (slot != NULL)
-        atomic_store(&slot->reloading, reloading);
 }
 
 bool attempt_slot_waits(const struct attempt_slot *slot)

@@ -44,7 +44,6 @@ struct attempt_slot {
     _Atomic uint32_t version;
     _Atomic uint32_t waits;
     _Atomic uint32_t kept_alive; /* set by the supervisor */
-    _Atomic uint32_t reloading;  /* set by the supervisor */
     int32_t kind;
     int32_t partition;
     int32_t attempt;
@@ -111,11 +110,6 @@ bool attempt_slot_waits(const struct attempt_slot *slot);
 /** The supervisor sets this flag once it sends the instance's heartbeats. */
 void attempt_slot_keep_alive(struct attempt_slot *slot);
 bool attempt_slot_is_kept_alive(const struct attempt_slot *slot);
-
-/** The supervisor sets this flag before any of its workers gets new scripts,
- * and clears it when the reload ends. `slot` may be NULL. */
-void attempt_slot_set_reloading(struct attempt_slot *slot, bool reloading);
-bool attempt_slot_is_reloading(const struct attempt_slot *slot);
 
 /** A validated copy of the slot. Texts end with a NUL. */
 struct attempt {

@@ -97,7 +97,6 @@ void consumer_free(struct consumer *c)
     arena_free(&c->batch.renewed.arena);
     arena_free(&c->batch.renewed_units);
     arena_free(&c->arena);
-    arena_free(&c->acting_owner.arena);
 }
 
 void consumer_declare(struct consumer *c, const char *version,
@@ -218,11 +217,6 @@ int64_t consumer_undelivered_after(const struct consumer *c)
     return c->retries.any ? CHECKPOINT_NONE : consumer_lowest_stored(c);
 }
 
-void consumer_accept_change(struct consumer *c)
-{
-    c->declaration.takes_over = true;
-}
-
 void consumer_keep_halt(struct consumer *c)
 {
     c->declaration.keeps_halt = true;
@@ -242,6 +236,12 @@ void consumer_limit_batch(struct consumer *c, size_t limit)
 {
     if (limit < c->batch.limit)
         c->batch.limit = limit;
+}
+
+void consumer_check_release(struct consumer *c)
+{
+    c->declaration.unchecked |= c->declaration.outdated;
+    c->declaration.outdated = false;
 }
 
 void consumer_join(struct consumer *c)

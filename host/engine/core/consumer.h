@@ -16,6 +16,7 @@
 #include "engine/rows/checkpoint.h"
 #include "engine/rows/checkpoint_moves.h"
 #include "engine/rows/renewed_ids.h"
+#include "engine/rows/replay_skips.h"
 #include "engine/rows/skipped.h"
 #include "engine/rows/undelivered.h"
 #include "store/topic/event_page.h"
@@ -36,7 +37,8 @@ struct consumer_env {
     const struct log *log;
     struct telemetry telemetry;
     struct meter *meter; /* base/telemetry/meter.h; may be NULL */
-    bool deploying;      /* this process is about to become the owner */
+    /* The release that this process runs; its id is NULL in a subcommand. */
+    const char *application, *release_id;
     int partitions;
     size_t batch;       /* maximum messages per transaction */
     int64_t time_limit; /* per handler call, in microseconds */
@@ -83,6 +85,7 @@ struct consumer_retries {
     struct consumer_drain drain;
     int64_t level_to; /* see consumer_is_levelling; set by start.c */
     bool none_missed; /* missed.c has no dead letters to write */
+    bool none_holds;  /* no missed event holds back a deadline */
 };
 
 /** The schedule of a saga's deadlines. Written by fire*.c and step.c. */
@@ -155,8 +158,9 @@ struct consumer_options {
     bool takes_keyless; /* applies messages without a key independently */
     bool retracts;      /* holds back the compaction of read model topics */
     bool passes_gaps;   /* continues after missing history */
-    const char *stream_table; /* see declaration_stream_table */
-    size_t named_types;       /* see struct archived_rebuild */
+    const char *stream_table;       /* see declaration_stream_table */
+    size_t named_types;             /* see struct archived_rebuild */
+    struct corrections corrections; /* they end the skips of a replay */
     /* Earlier names under which it has the same effects; borrowed. */
     const struct text *renamed_from;
     size_t nrenamed_from;
@@ -177,31 +181,15 @@ struct consumer_sources {
 /** The loaded declaration. Written by declared.c, start.c, checkpoint_cache.c
  * and rebuild.c. */
 struct consumer_declaration {
-    const char *version;                   /* see engine/rows/owner.h */
+    const char *version;                   /* see fingerprint_version */
     const struct fingerprint *fingerprint; /* NULL: nothing to compare */
     bool rebuild_on_change;
     bool asks_rebuild; /* halted for a rebuild that this process must start */
-    bool takes_over;   /* the next start accepts a changed declaration */
     bool keeps_halt;   /* the next start does not retry a halted message */
     bool unchecked;    /* must be compared with the stored declaration again */
     bool joins;        /* see consumer_join */
-    bool superseded;   /* another version owns the consumer */
-    bool unowned;      /* the owner's role is OWNER_ANY */
-};
-
-/** The types that only the absent owner handles. Written by acting_owner.c. */
-struct consumer_acting_owner {
-    struct arena arena;
-    const struct text *types;
-    size_t count;          /* 0: the consumer awaits nothing */
-    int64_t clear_through; /* no such message lies up to here */
-    bool found;            /* the next position holds one */
-    bool stopped;          /* this process has reached it */
-    /* Of reservations (engine/rows/reservation.h): */
-    bool only_reserved; /* the consumer is the owner, so it keeps its leases */
-    bool single_owner;
-    bool wait_logged;
-    int64_t check_at; /* monotonic time to read them again, or 0 */
+    bool superseded;   /* a deployment has renamed the consumer */
+    bool outdated; /* this process has yet to switch to the current release */
 };
 
 /** The cached checkpoints. Written by checkpoint_cache.c, page.c,
@@ -221,6 +209,7 @@ struct consumer_replay {
     /* consumer_time at which to poll the progress of other instances */
     int64_t finish_at;
     bool incomplete;        /* missing history was skipped */
+    bool publishes;         /* `swept` belongs to applier_ops.publish */
     int64_t accepted_start; /* of a table source; see gap_is_met */
     /* see archived_replay_read */
     int64_t archived_through;
@@ -324,7 +313,6 @@ struct consumer {
     struct consumer_options options;
     struct consumer_sources sources;
     struct consumer_declaration declaration;
-    struct consumer_acting_owner acting_owner;
 
     /* The partitions of this process, written by the coordinator. Cached values
      * of other partitions may be outdated. */
@@ -418,9 +406,6 @@ int64_t consumer_lowest_stored(const struct consumer *consumer);
  * holder of a lease adds rows at or below its checkpoint. */
 int64_t consumer_undelivered_after(const struct consumer *consumer);
 
-/** Makes the next start accept a changed declaration instead of halting. */
-void consumer_accept_change(struct consumer *consumer);
-
 /** Prevents the next start from retrying a halted message, because the code
  * that failed has not changed. */
 void consumer_keep_halt(struct consumer *consumer);
@@ -437,6 +422,9 @@ void consumer_limit_batch(struct consumer *consumer, size_t limit);
  * unless a failover has lost it. Otherwise a later deployment has renamed it,
  * and it would replay its events onto the renamed projection's rows. */
 void consumer_join(struct consumer *consumer);
+
+/** Lets an outdated consumer step again, which repeats the check. */
+void consumer_check_release(struct consumer *consumer);
 
 /** Limits the next batch of retries to one message. */
 void consumer_retry_one(struct consumer *consumer);

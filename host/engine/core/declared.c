@@ -1,8 +1,7 @@
 #include "engine/core/declared.h"
 
-#include "engine/core/acting_owner.h"
 #include "engine/rows/code_note.h"
-#include "engine/rows/owner.h"
+#include "engine/rows/release_row.h"
 
 /* Changes the consumer's state. Locks the checkpoints first, as every state
  * change does, so that the change cannot overlap a batch or an operator
@@ -42,10 +41,7 @@ enum declared_action declared_decide(struct declared_case given)
         return DECLARED_REBUILDING;
     if (verdict != FINGERPRINT_CHANGED)
         return given.halted ? DECLARED_RELEASED : DECLARED_NOTHING;
-    return given.accepted && !given.halted &&
-                   given.change->needs_rebuild == NULL
-               ? DECLARED_ACCEPTED
-               : DECLARED_HALTED;
+    return DECLARED_HALTED;
 }
 
 enum status declared_check(struct consumer *c, bool starting,
@@ -68,12 +64,8 @@ enum status declared_check(struct consumer *c, bool starting,
     outcome->kind = declared_decide((struct declared_case){
         .change = &outcome->change,
         .halted = halted,
-        .rebuild_on_change = c->declaration.rebuild_on_change,
-        .accepted = c->declaration.takes_over});
+        .rebuild_on_change = c->declaration.rebuild_on_change});
     c->declaration.asks_rebuild = outcome->kind == DECLARED_REBUILDING;
-    if (outcome->kind == DECLARED_ACCEPTED)
-        return registry_fingerprint_accept(env->db, &c->row,
-                                           c->declaration.fingerprint, diag);
     if (outcome->kind == DECLARED_RELEASED)
         return set_state(c, CONSUMER_RUNNING, HALT_NONE, diag);
     if (outcome->kind == DECLARED_NOTHING || halted)
@@ -103,29 +95,22 @@ enum status declared_overtaken(const struct consumer *c,
     return STATUS_REFUSED;
 }
 
-enum status declared_owns(struct consumer *c, struct diag *diag)
+enum status declared_is_current(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    struct owner owner;
+    struct release_head head;
     enum status status;
 
-    c->declaration.unowned = false;
-    if (env->instance == NULL || env->deploying)
+    if (env->release_id == NULL)
         return STATUS_OK;
-    status = owner_read(env->db, &c->name, &owner, diag);
+    status = release_read_head(&(struct releases){env->db, env->application},
+                               &head, diag);
     if (status != STATUS_OK)
         return status;
-    c->declaration.unowned = owner.role == OWNER_ANY;
-    c->declaration.superseded = !owner_allows(&owner, c->declaration.version) ||
-                                (c->declaration.joins &&
-                                 owner.consumer_id[0] == '\0');
-    if (!c->declaration.superseded)
-        return acting_owner_load(c, &owner, diag);
-    return diag_set(diag, STATUS_REFUSED,
-                    "%s '%s' now has a different declaration than this host "
-                    "loaded, from a later deployment: update the scripts, then "
-                    "run `moontide reload` or restart this host",
-                    c->name.type, c->name.name);
+    c->declaration.outdated = strcmp(head.current.id, env->release_id) != 0;
+    return c->declaration.outdated
+               ? diag_set(diag, STATUS_REFUSED, "another release was deployed")
+               : STATUS_OK;
 }
 
 void declared_log_halted(const struct consumer *c)
@@ -173,12 +158,6 @@ void declared_log(const struct consumer *c,
         log_write(c->env->log, LOG_INFO, &about,
                   "has its previous declaration again and continues");
         break;
-    case DECLARED_ACCEPTED:
-        log_write(c->env->log, LOG_WARN, &about,
-                  "continues with the accepted declaration: %s changed since "
-                  "its read models were derived, and they are kept unchanged",
-                  what.data);
-        break;
     case DECLARED_REBUILDING:
         log_write(c->env->log, LOG_INFO, &about,
                   "is being rebuilt because of on_change: %s changed since its "
@@ -195,8 +174,7 @@ static enum status check_fits(const struct consumer *c, struct diag *diag)
 
     return applier->ops->fits == NULL
                ? STATUS_OK
-               : applier->ops->fits(applier->self, c->env->db,
-                                    c->declaration.unowned, diag);
+               : applier->ops->fits(applier->self, c->env->db, diag);
 }
 
 enum status declared_check_again(struct consumer *c, struct diag *diag)
@@ -213,7 +191,7 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
         status = diag_set(diag, STATUS_FENCED,
                           "a side-by-side rebuild replaced this version");
     if (status == STATUS_OK)
-        status = declared_owns(c, diag);
+        status = declared_is_current(c, diag);
     if (status == STATUS_OK && !row.exists) {
         c->declaration.superseded = true;
         status = diag_set(

@@ -5,8 +5,8 @@
  * Without a stored fingerprint, the declaration is stored. Changed code takes
  * effect at once, but the old fingerprint stays, so that `status` reports it
  * until a rebuild. Any other change halts the consumer with
- * DECLARATION_CHANGED, unless an operator accepted it (`takes_over`). A start
- * with the previous declaration ends that halt.
+ * DECLARATION_CHANGED, unless a deployment has accepted it. A start with
+ * the previous declaration ends that halt.
  *
  * With on_change = "rebuild", a change or a raised revision also halts the
  * consumer, and sets `asks_rebuild`. The state is not REBUILDING, because a
@@ -21,7 +21,6 @@ enum declared_action {
     DECLARED_NOTHING,
     DECLARED_HALTED,
     DECLARED_RELEASED,
-    DECLARED_ACCEPTED,
     DECLARED_REBUILDING,
 };
 
@@ -29,7 +28,6 @@ struct declared_case {
     const struct fingerprint_change *change;
     bool halted; /* with DECLARATION_CHANGED; otherwise it runs */
     bool rebuild_on_change;
-    bool accepted;
 };
 
 /** The rule above. A plan predicts a start with the same function. */
@@ -68,10 +66,11 @@ void declared_log_halted(const struct consumer *consumer);
 void declared_log(const struct consumer *consumer,
                   const struct declared_outcome *outcome);
 
-/** In the caller's transaction: REFUSED, and sets `superseded`, if another
- * version owns the consumer (engine/rows/owner.h). A subcommand and a host
- * that is deploying its scripts always pass. */
-enum status declared_owns(struct consumer *consumer,
-                          struct diag *diag) MUST_CHECK;
+/** In the caller's transaction: REFUSED, and sets `outdated`, unless this
+ * process runs the current release. A deployment fences the leases of the
+ * consumers that it changes, so one call after each change of the leases
+ * suffices. */
+enum status declared_is_current(struct consumer *consumer,
+                                struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,6 +1,9 @@
 #include "engine/operate/dead_letter_change.h"
 
+#include "engine/rows/checkpoint.h"
+#include "engine/rows/shadow.h"
 #include "engine/rows/skipped.h"
+#include "engine/rows/undelivered.h"
 #include "sql_statements.h"
 #include "store/topic/models/compaction.h"
 #include "store/topic/read_model_topic.h"
@@ -44,6 +47,7 @@ enum status dead_letters_retry(const struct operate_env *env,
 /* Records the skips. A message with unknown keys has a row in each partition,
  * and gets a skip in each partition. */
 static enum status record_skips(const struct operate_env *env,
+                                const char *consumer_id,
                                 const struct letters *letters, bool every_key,
                                 struct arena *arena, struct diag *diag)
 {
@@ -65,8 +69,8 @@ static enum status record_skips(const struct operate_env *env,
                 .every_key = every_key || letter->unresolved,
             };
     }
-    return skips_record_all(env->db, env->names, first->consumer_id,
-                            first->source, skips, count, arena, diag);
+    return skips_record_all(env->db, env->names, consumer_id, first->source,
+                            skips, count, arena, diag);
 }
 
 static enum status delete_positions(const struct operate_env *env,
@@ -135,6 +139,105 @@ static enum status check_skippable(const struct operate_env *env,
                     letter->consumer);
 }
 
+/* Locks and reads the projection's other version, if it is being rebuilt side
+ * by side or has a kept table. */
+static enum status lock_other_version(struct db *db, const char *consumer,
+                                      struct consumer_row *other,
+                                      struct diag *diag)
+{
+    const size_t stem = shadow_name_stem(consumer);
+    struct consumer_name name = {.type = CONSUMER_TYPE_PROJECTION};
+    struct buffer text = BUFFER_EMPTY;
+    enum status status;
+
+    if (stem > 0)
+        buffer_append_text(&text, (struct text){consumer, stem});
+    else
+        buffer_printf(&text, "%s" SHADOW_SUFFIX, consumer);
+    name.name = text.data;
+    status = registry_read(db, &name, other, diag);
+    if (status == STATUS_OK && other->exists)
+        status = checkpoint_lock_all(db, other->id, diag);
+    /* Its state may have changed during the wait for the lock. */
+    if (status == STATUS_OK && other->exists)
+        status = registry_read(db, &name, other, diag);
+    buffer_free(&text);
+    return status;
+}
+
+/* Resumes a consumer that only the deleted messages had halted. */
+static enum status resume_if_cleared(const struct operate_env *env,
+                                     const struct consumer_row *row,
+                                     struct arena *arena, struct diag *diag)
+{
+    const struct dead_letter_filter filter = {
+        .consumer_id = row->id,
+        .status = undelivered_status_word(UNDELIVERED_HALTED),
+    };
+    struct letters halted;
+    enum status status;
+
+    if (row->state != CONSUMER_HALTED || row->halt_reason != HALT_APPLY_ERROR)
+        return STATUS_OK;
+    status = dead_letters_read(env->db, &filter, 1, DEAD_LETTER_BARE, arena,
+                               &halted, diag);
+    if (status != STATUS_OK || halted.count > 0)
+        return status;
+    return registry_set_state(env->db, row, CONSUMER_RUNNING, HALT_NONE,
+                              clock_now(env->clock), diag);
+}
+
+/* The other version may have failed on the same messages, or have yet to read
+ * them. */
+static enum status skip_in_other(const struct operate_env *env,
+                                 const struct consumer_row *other,
+                                 const struct letters *letters, bool every_key,
+                                 struct arena *arena, struct diag *diag)
+{
+    const struct letter *first = letters->items;
+    int64_t deleted = 0;
+    enum status status = record_skips(env, other->id, letters, every_key, arena,
+                                      diag);
+
+    if (status == STATUS_OK)
+        status = db_execute(env->db,
+                            SQL(LETTERS_DELETE_SKIPPED, db_string(other->id),
+                                db_string(first->source),
+                                db_integer(first->position),
+                                db_integer(first[letters->count - 1].position)),
+                            &deleted, diag);
+    if (status != STATUS_OK || deleted == 0)
+        return status;
+    return resume_if_cleared(env, other, arena, diag);
+}
+
+/* Makes a running side-by-side rebuild and all later replays of a projection
+ * skip the messages too. */
+static enum status skip_in_replays(const struct operate_env *env,
+                                   const struct letters *letters,
+                                   bool every_key, struct arena *arena,
+                                   struct diag *diag)
+{
+    const struct letter *first = letters->items;
+    const struct replay_skips record = {.db = env->db,
+                                        .names = env->names,
+                                        .consumer = first->consumer,
+                                        .corrections = env->corrections};
+    struct consumer_row other = {.exists = false};
+    bool retracts = false;
+    enum status status = lock_other_version(env->db, first->consumer, &other,
+                                            diag);
+
+    if (status == STATUS_OK)
+        status = replay_skips_record(&record, letters, every_key, diag);
+    if (status == STATUS_OK && other.exists &&
+        read_model_topic_projection(first->source) != NULL)
+        status = compaction_hold_exists(env->db, other.id, &retracts, diag);
+    if (status != STATUS_OK || !other.exists || retracts)
+        return status;
+    return skip_in_other(env, &other, letters, every_key, arena, diag);
+}
+
 enum status dead_letters_skip(const struct operate_env *env,
                               const struct letters *letters, bool every_key,
                               struct arena *arena, int64_t *deleted,
@@ -148,11 +251,15 @@ enum status dead_letters_skip(const struct operate_env *env,
     status = check_skippable(env, letters->items, diag);
     if (status != STATUS_OK || env->selection.dry_run)
         return status;
-    status = record_skips(env, letters, every_key, arena, diag);
+    status = record_skips(env, letters->items->consumer_id, letters, every_key,
+                          arena, diag);
     if (status == STATUS_OK)
         status = change_rows(env->db, SQL_UNDELIVERED_DELETE, letters, arena,
                              deleted, diag);
     if (status == STATUS_OK && every_key)
         status = delete_positions(env, letters, arena, deleted, diag);
+    if (status == STATUS_OK &&
+        strcmp(letters->items->consumer_type, CONSUMER_TYPE_PROJECTION) == 0)
+        status = skip_in_replays(env, letters, every_key, arena, diag);
     return status;
 }

@@ -2,10 +2,8 @@
  * The command takes the chosen type and aggregates out of each range, and the
  * other events keep their edges.
  *
- * Invariant: an open ordinary range never stops recording. A restarted old host
- * lets the consumer pass events only because of it (app/deploy/apply/
- * reserving.c), and could not notice its end in time. The chosen part therefore
- * begins again at the consumer's position.
+ * Invariant: an open range never stops recording. Its chosen part begins again
+ * at the consumer's position, as if the handler had been removed just now.
  *
  * Example: "*" has lost invoices and carts at 10, and the consumer is at 30.
  * Discarding Paid of invoices leaves three ranges: "*" without Paid from 10,
@@ -17,36 +15,20 @@
 #include "engine/rows/missed_range.h"
 #include "sql_statements.h"
 #include "store/topic/high_water_mark.h"
-#include "store/topic/message.h"
 
 #include <stdio.h>
 
-struct discarding {
-    struct operation *op;
-    struct discard_missed *discard;
-    struct uuid_source ids;
-    bool keeps_warning;
-};
-
-/* Finds the position up to which `plan` names missed events. Running hosts have
- * passed more events than they have saved. */
+/* Running hosts have passed more events than they have saved. */
 static enum status find_passed(struct operation *op, const char *source,
-                               int partitions, int64_t *passed,
-                               struct diag *diag)
+                               int64_t *passed, struct diag *diag)
 {
     struct db *db = op->env->db;
-    struct checkpoints stored = {
-        partitions,
-        arena_alloc_zero(&op->arena, (size_t)partitions * sizeof(int64_t))};
-    struct checkpoint_lock lock;
     struct high_water_mark mark;
     int64_t runners = 0;
     bool found;
-    enum status status = checkpoint_read(db, op->row.id, source, &stored, &lock,
-                                         diag);
+    enum status status = STATUS_OK;
 
-    *passed = checkpoints_highest(&stored);
-    if (status == STATUS_OK && op->row.state == CONSUMER_RUNNING &&
+    if (op->row.state == CONSUMER_RUNNING &&
         (strcmp(source, TOPIC_EVENT_STORE) == 0 ||
          strcmp(source, TOPIC_EVENT_CAPTURE) == 0))
         status = db_query_int64(
@@ -60,105 +42,45 @@ static enum status find_passed(struct operation *op, const char *source,
     return status;
 }
 
-/* All partitions get one position, so the edge fits every key function. */
-static void begin_at(struct missed_range *r, int64_t position,
-                     struct arena *arena)
+static void discard_events(struct discard_missed *discard,
+                           struct missed_ranges *all, int64_t passed,
+                           int64_t now)
 {
-    struct checkpoints *at = &r->left.at;
+    const struct text type = text_of(discard->event_type);
+    const bool has_type = type.len > 0 && !text_equal(type, TEXT_LITERAL("*"));
+    const struct event_set chosen = {
+        aggregate_set_of(&type, has_type),
+        aggregate_set_of(discard->aggregates, discard->naggregates)};
+    struct missed_ranges parts = missed_ranges_cut(all, MISSED_OPEN, chosen);
 
-    r->after = position;
-    at->position = arena_alloc(arena, (size_t)at->partitions * sizeof(int64_t));
-    for (int p = 0; p < at->partitions; p++)
-        at->position[p] = position;
-}
+    for (size_t i = 0; i < parts.count; i++) {
+        struct missed_range r = parts.list[i];
 
-/* Stores a part of a range as a further row. */
-static enum status add_part(struct discarding *d,
-                            const struct missed_ranges *all,
-                            struct missed_range part, struct diag *diag)
-{
-    const struct uuid uuid = uuid_v7(&d->ids, clock_now(d->op->env->clock));
-    char id[UUID_TEXT_LEN + 1];
-
-    if (aggregate_set_is_empty(part.aggregates))
-        return STATUS_OK;
-    uuid_format(&uuid, id);
-    part.id = id;
-    part.narrowed = true;
-    return missed_range_put(all, &part, diag);
-}
-
-/* Stores what remains of `r`. `gone` has its chosen type and aggregates, and
- * with `records` its new edge. */
-static enum status split(struct discarding *d, const struct missed_ranges *all,
-                         struct missed_range r, struct missed_range gone,
-                         bool records, struct diag *diag)
-{
-    struct missed_range others = r;
-    enum status status = STATUS_OK;
-
-    others.aggregates = aggregate_set_minus(r.aggregates, gone.aggregates,
-                                            all->arena);
-    if (missed_range_exclude(&r, gone.type, all->arena)) {
-        others.type = gone.type;
-        others.nexcept = 0;
-        status = add_part(d, all, others, diag);
-    } else if (records && aggregate_set_is_empty(others.aggregates)) {
-        return missed_range_put(all, &gone, diag);
-    } else {
-        r = others;
+        /* A removed consumer has passed nothing. */
+        if (r.left.at.partitions == 0) {
+            missed_ranges_add(all, r);
+            continue;
+        }
+        discard->ranges += checkpoints_lowest(&r.left.at) < passed;
+        r.left = missed_edge_later(
+            r.left, missed_edge_level(passed, all->arena), all->arena);
+        r.removed_at = now;
+        missed_ranges_add(all, r);
     }
-    if (status == STATUS_OK)
-        status = missed_range_put(all, &r, diag);
-    return status == STATUS_OK && records ? add_part(d, all, gone, diag)
-                                          : status;
-}
-
-static enum status discard_range(struct discarding *d,
-                                 const struct missed_ranges *all,
-                                 const struct missed_range *r,
-                                 struct diag *diag)
-{
-    struct discard_missed *discard = d->discard;
-    const bool records = r->phase == MISSED_OPEN && missed_range_is_ordinary(r);
-    struct missed_range gone = *r;
-    int64_t passed;
-
-    gone.aggregates = aggregate_set_both(
-        r->aggregates,
-        aggregate_set_of(discard->aggregates, discard->naggregates),
-        all->arena);
-    if (discard->event_type != NULL &&
-        !text_equal(r->type, text_of(discard->event_type))) {
-        gone.type = text_of(discard->event_type);
-        gone.nexcept = 0;
+    parts = missed_ranges_cut(all, MISSED_TAKEN, chosen);
+    for (size_t i = 0; i < parts.count; i++) {
+        discard->ranges += parts.list[i].returned.at.partitions > 0;
+        parts.list[i].returned.at.partitions = 0;
+        missed_ranges_add(all, parts.list[i]);
     }
-    if (aggregate_set_is_empty(gone.aggregates) ||
-        !missed_range_covers(r, gone.type))
-        return STATUS_OK;
-    /* A warning cannot be stored in parts. */
-    if (r->phase == MISSED_INEXACT &&
-        (discard->naggregates > 0 || !text_equal(r->type, gone.type))) {
-        d->keeps_warning = true;
-        return STATUS_OK;
-    }
-    if (records) {
-        const enum status status = find_passed(
-            d->op, all->source, r->left.at.partitions, &passed, diag);
-
-        if (status != STATUS_OK || passed <= r->after)
-            return status;
-        begin_at(&gone, passed, all->arena);
-    }
-    discard->ranges++;
-    return split(d, all, *r, gone, records, diag);
+    discard->ranges += (int64_t)missed_ranges_cut(all, MISSED_CLOSED, chosen)
+                           .count;
 }
 
 static enum status discard_all(struct operation *op, void *arg,
                                struct diag *diag)
 {
     struct discard_missed *discard = arg;
-    struct discarding d = {op, discard, .ids.last_ms = 0};
     const struct state_table state = state_table_of(op->env->db,
                                                     op->env->names);
     enum status status = STATUS_OK;
@@ -167,19 +89,18 @@ static enum status discard_all(struct operation *op, void *arg,
     (void)snprintf(discard->consumer_type, sizeof(discard->consumer_type), "%s",
                    op->type);
     for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
-        struct missed_ranges all = {&state, &op->row, op->sources[i].name,
+        struct missed_ranges all = {&state, op->row.id, op->sources[i].name,
                                     .arena = &op->arena};
+        int64_t passed = op->sources[i].lowest;
 
-        status = missed_ranges_read_all(&all, diag);
-        for (size_t r = 0; status == STATUS_OK && r < all.count; r++)
-            status = discard_range(&d, &all, &all.list[r], diag);
+        status = missed_ranges_read(&all, diag);
+        if (status == STATUS_OK && all.count > 0)
+            status = find_passed(op, all.source, &passed, diag);
+        if (status != STATUS_OK || all.count == 0)
+            continue;
+        discard_events(discard, &all, passed, clock_now(op->env->clock));
+        status = missed_ranges_write(&all, diag);
     }
-    if (status == STATUS_OK && d.keeps_warning && discard->ranges == 0)
-        return diag_set(diag, STATUS_REFUSED,
-                        "%s '%s' has only a warning about those events, which "
-                        "cannot be discarded in parts; omit --aggregate, and "
-                        "give --type the type that `moontide status` names",
-                        op->type, op->name);
     return status;
 }
 

@@ -10,15 +10,14 @@
 /** The caller sets the members before `consumer_type`. */
 struct discard_missed {
     const char *consumer;
-    const char *event_type; /* NULL for all; "*" means that handler's range */
+    const char *event_type;        /* NULL or "*" for all */
     const struct text *aggregates; /* none mean all */
     size_t naggregates;
     char consumer_type[16];
     int64_t ranges; /* deleted or reduced */
 };
 
-/** USAGE for an unknown consumer. REFUSED if only a part of a warning
- * (MISSED_INEXACT) matches. */
+/** USAGE for an unknown consumer. */
 enum status discard_missed_run(const struct operate_env *env,
                                struct discard_missed *discard,
                                struct diag *diag) MUST_CHECK;

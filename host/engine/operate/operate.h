@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "driver/db/selection.h"
 #include "engine/rows/registry.h"
+#include "engine/rows/replay_skips.h"
 #include "store/schema/names.h"
 
 #include <signal.h>
@@ -45,9 +46,13 @@ struct operate_env {
     const bool *rebuilds;
     /** What each consumer reads from the event store. */
     const struct event_filter *store_filters;
+    struct corrections corrections;
     /** Applies to actions on dead letters, deadlines, sagas and the outbox. */
     struct row_selection selection;
 };
+
+/* The type of a result about a deferred listener, which is no consumer. */
+#define OPERATE_JOB_HANDLER "deferred listener"
 
 /** The changes made by an action. Free it with operate_result_free. */
 struct operate_result {

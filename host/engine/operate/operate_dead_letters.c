@@ -173,7 +173,8 @@ static enum status read_page(struct operation *op, struct page *page,
     if (status == STATUS_OK)
         status = dead_letter_span_read(
             env->db, &page->change->filter, &page->span,
-            env->selection.dry_run ? DEAD_LETTER_TYPE : DEAD_LETTER_BARE,
+            env->selection.dry_run || page->change->deletes ? DEAD_LETTER_TYPE
+                                                            : DEAD_LETTER_BARE,
             &op->arena, letters, diag);
     if (status != STATUS_OK)
         return status;

@@ -6,7 +6,6 @@
 #include "engine/operate/operate_steps.h"
 #include "engine/rows/archived_replay.h"
 #include "engine/rows/dead_letter.h"
-#include "engine/rows/held_return.h"
 #include "engine/rows/undelivered.h"
 #include "sql_statements.h"
 #include "store/source/source_store.h"
@@ -66,7 +65,7 @@ static enum status retry_or_skip_page(struct operation *op,
 
     if (status == STATUS_OK)
         status = dead_letter_span_read(env->db, &filter, &span,
-                                       DEAD_LETTER_BARE, &op->arena, &letters,
+                                       DEAD_LETTER_TYPE, &op->arena, &letters,
                                        diag);
     if (status == STATUS_OK)
         status = retry_or_skip(op, resume, &letters, diag);
@@ -200,13 +199,11 @@ static enum status accept_declaration(struct operation *op,
                                       struct diag *diag)
 {
     const struct fingerprint *fingerprint = declared_now(op);
-    const struct state_table state = state_table_of(op->env->db,
-                                                    op->env->names);
     enum status status;
 
-    /* Another kind of consumer was halted because it might repeat work. */
+    /* Only a projection has a fingerprint. */
     if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0)
-        return held_return_end(&state, &op->row, NULL, diag);
+        return STATUS_OK;
     if (fingerprint == NULL)
         return diag_set(
             diag, STATUS_REFUSED,
@@ -221,6 +218,17 @@ static enum status accept_declaration(struct operation *op,
     result->declaration_accepted = true;
     return registry_fingerprint_accept(op->env->db, &op->row, fingerprint,
                                        diag);
+}
+
+/* A changed projection is not halted until a host runs its new declaration. */
+static bool will_halt(const struct operation *op)
+{
+    const struct fingerprint *fingerprint = declared_now(op);
+
+    return fingerprint != NULL && op->row.exists &&
+           (op->row.state == CONSUMER_RUNNING ||
+            op->row.state == CONSUMER_PAUSED) &&
+           registry_verdict(&op->row, fingerprint) == FINGERPRINT_CHANGED;
 }
 
 static enum operator_action resume_action(const struct operate_resume *how)
@@ -241,6 +249,10 @@ static enum status resume_it(struct operation *op, void *arg, struct diag *diag)
     resume->at = resume->from;
     resume->more = false;
     resume->messages = resume->rows = 0;
+    if (status == STATUS_OK && resume->how->accept && will_halt(op)) {
+        result->changed = true;
+        status = accept_declaration(op, resume->how, result, diag);
+    }
     if (status != STATUS_OK || !go)
         return status;
     switch (result->reason_before) {

@@ -4,11 +4,9 @@
 #include "engine/operate/operate_steps.h"
 #include "engine/rows/dropped_source.h"
 #include "engine/rows/former.h"
-#include "engine/rows/held_return.h"
 #include "engine/rows/hole.h"
 #include "engine/rows/lost_history.h"
 #include "engine/rows/missed_range.h"
-#include "engine/rows/owner.h"
 #include "engine/rows/renewed_ids.h"
 #include "sql_statements.h"
 #include "store/topic/models/compaction.h"
@@ -60,8 +58,6 @@ static enum status remove_consumer(struct operation *op, struct diag *diag)
     enum status status = db_execute(
         op->env->db, DB_BIND_ALL(SQL_UNSUBSCRIBE_LEASES, name), NULL, diag);
 
-    if (status == STATUS_OK)
-        status = owner_forget(op->env->db, op->row.id, diag);
     if (status != STATUS_OK)
         return status;
     return db_execute(op->env->db, SQL(UNSUBSCRIBE_CONSUMER, id), NULL, diag);
@@ -100,7 +96,7 @@ static enum status note_former(struct operation *op, struct diag *diag)
     return former_write(op->env->db, op->name, op->name, diag);
 }
 
-/* Updates the consumer's rows in the state table. */
+/* Updates the consumer's rows in the state table, and its replay skips. */
 static enum status note_state(struct operation *op, const char *source,
                               bool gone, struct diag *diag)
 {
@@ -109,6 +105,11 @@ static enum status note_state(struct operation *op, const char *source,
     const struct state_table state = state_table_of(env->db, env->names);
     enum status status = STATUS_OK;
 
+    if (is_projection)
+        status = replay_skips_forget(env->db, op->name, gone ? NULL : source,
+                                     diag);
+    if (status != STATUS_OK)
+        return status;
     if (is_projection && gone)
         return lost_history_move(
             &(struct lost_history){NULL, env->db, env->names, op->name}, NULL,
@@ -116,14 +117,13 @@ static enum status note_state(struct operation *op, const char *source,
     if (is_projection)
         return dropped_source_write(&state, &op->row, source, diag);
     for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
-        struct missed_ranges ranges = {&state, &op->row, op->sources[i].name,
-                                       .arena = &op->arena};
+        const struct missed_ranges none = {
+            &state, op->row.id, op->sources[i].name, .arena = &op->arena};
 
-        if (source == NULL || strcmp(source, ranges.source) == 0)
-            status = missed_ranges_clear(&ranges, diag);
+        if (source == NULL || strcmp(source, none.source) == 0)
+            status = missed_ranges_write(&none, diag);
     }
-    if (status == STATUS_OK)
-        status = held_return_end(&state, &op->row, source, diag);
+
     return status == STATUS_OK && gone
                ? renewed_ids_clear(&state, &op->row, diag)
                : status;

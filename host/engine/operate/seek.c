@@ -3,7 +3,6 @@
 #include "engine/operate/operation.h"
 #include "engine/operate/table_readers.h"
 #include "engine/rows/checkpoint.h"
-#include "engine/rows/held_return.h"
 #include "engine/rows/hole.h"
 #include "engine/rows/missed_range.h"
 #include "engine/rows/renewed_ids.h"
@@ -23,8 +22,6 @@ struct seek {
     struct checkpoints counted, locked;
     int64_t lowest; /* of `counted` */
     struct halted_readers halted;
-    struct state_table state; /* open only for a halted consumer */
-    size_t holds;             /* if this source holds it: the sources that do */
 };
 
 static bool is_type(const struct seek *s, const char *type)
@@ -229,21 +226,6 @@ static enum status run(struct operation *op, const struct seek *s,
                             NULL, diag);
 }
 
-static enum status read_holds(struct operation *op, struct seek *s,
-                              struct diag *diag)
-{
-    struct held_return hold = {.count = 0};
-    enum status status;
-
-    s->state = state_table_of(op->env->db, op->env->names);
-    status = held_return_read(&s->state, &op->row, &op->arena, &hold, diag);
-    s->holds = 0;
-    for (size_t i = 0; i < hold.count; i++)
-        if (strcmp(hold.sources[i].key, s->order->source) == 0)
-            s->holds = hold.count;
-    return status;
-}
-
 /* Completes the result from the consumer's row and undelivered messages. */
 static enum status judge(struct operation *op, struct seek *s,
                          struct diag *diag)
@@ -253,16 +235,12 @@ static enum status judge(struct operation *op, struct seek *s,
     enum status status;
 
     r->reason = op->row.halt_reason;
-    status = read_holds(op, s, diag);
-    r->state = s->holds == 1 && !s->order->dry_run ? CONSUMER_RUNNING
-                                                   : op->row.state;
-    if (status == STATUS_OK)
-        status = run(op, s, SQL_SEEK_UNDELIVERED_COUNT, 4, &r->undelivered,
-                     diag);
+    r->state = op->row.state;
+    status = run(op, s, SQL_SEEK_UNDELIVERED_COUNT, 4, &r->undelivered, diag);
     r->changed = moves || r->undelivered > 0;
     r->incomplete = r->skipped > 0 || (r->changed && skips(s));
     r->new_ids = (is_restored(op, s) && goes_back(s)) || s->order->new_ids;
-    r->changed |= r->new_ids || s->holds > 0;
+    r->changed |= r->new_ids;
     return status;
 }
 
@@ -322,24 +300,15 @@ static enum status renew_ids(struct operation *op, const struct seek *s,
                            s->order->position, diag);
 }
 
-/* The ranges of all sources must follow to the next epoch. */
 static enum status cut_missed(struct operation *op, const struct seek *s,
                               struct diag *diag)
 {
     const struct state_table state = state_table_of(op->env->db,
                                                     op->env->names);
-    enum status status = STATUS_OK;
+    struct missed_ranges ranges = {&state, op->row.id, s->order->source,
+                                   .arena = &op->arena};
 
-    for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
-        const char *source = op->sources[i].name;
-        const bool moves = strcmp(source, s->order->source) == 0;
-        struct missed_ranges ranges = {&state, &op->row, source,
-                                       .arena = &op->arena};
-
-        status = missed_ranges_seek(
-            &ranges, moves ? s->order->position : MISSED_NO_END, diag);
-    }
-    return status;
+    return missed_ranges_seek(&ranges, s->order->position, diag);
 }
 
 /* An idle host may miss a short pause, but it notices a new epoch. */
@@ -369,19 +338,6 @@ static enum status store_restore(struct operation *op, struct seek *s,
     return status == STATUS_OK
                ? source_store_put(op->env->db, op->env->names, s->order->source,
                                   &stored, diag)
-               : status;
-}
-
-/* A returning consumer runs once it has a position in each source. */
-static enum status release(struct operation *op, const struct seek *s,
-                           struct diag *diag)
-{
-    const enum status status = held_return_end(&s->state, &op->row,
-                                               s->order->source, diag);
-
-    return status == STATUS_OK && s->holds == 1
-               ? registry_set_state(op->env->db, &op->row, CONSUMER_RUNNING,
-                                    HALT_NONE, clock_now(op->env->clock), diag)
                : status;
 }
 
@@ -419,7 +375,7 @@ static enum status move(struct operation *op, void *arg, struct diag *diag)
         if (status == STATUS_OK)
             status = raise_epoch(op, diag);
     }
-    return status == STATUS_OK && s->holds > 0 ? release(op, s, diag) : status;
+    return status;
 }
 
 enum status seek_run(const struct operate_env *env,

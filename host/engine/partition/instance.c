@@ -8,9 +8,6 @@
 
 #include <unistd.h>
 
-/* The width of the host name column, which exceeds any machine name. */
-#define HOST_NAME_MAX_LEN 255
-
 void instance_new_id(struct uuid_source *ids, char id[UUID_TEXT_LEN + 1])
 {
     struct uuid uuid = uuid_v7(ids, clock_now(NULL));
@@ -18,16 +15,22 @@ void instance_new_id(struct uuid_source *ids, char id[UUID_TEXT_LEN + 1])
     uuid_format(&uuid, id);
 }
 
+void instance_machine(char name[INSTANCE_MACHINE_SIZE])
+{
+    char raw[INSTANCE_MACHINE_SIZE] = "";
+
+    (void)gethostname(raw, sizeof(raw) - 1);
+    text_clean(text_of(raw), name, INSTANCE_MACHINE_SIZE);
+}
+
 enum status instance_write(struct db *db, const char *id, int64_t lives_us,
                            struct diag *diag)
 {
-    char name[HOST_NAME_MAX_LEN + 1] = "";
-    char clean[HOST_NAME_MAX_LEN + 1];
-    bool named = gethostname(name, sizeof(name) - 1) == 0 && name[0] != '\0';
+    char name[INSTANCE_MACHINE_SIZE];
 
-    text_clean(text_of(name), clean, sizeof(clean));
+    instance_machine(name);
     const struct db_value params[] = {
-        db_string(id), named ? db_string(clean) : db_null(),
+        db_string(id), name[0] != '\0' ? db_string(name) : db_null(),
         db_integer(lives_us), db_integer(SCHEMA_VERSION)};
 
     return db_write(db, DB_BIND_ALL(SQL_INSTANCE_WRITE, params), diag);

@@ -14,6 +14,12 @@
 /** Makes a new id. */
 void instance_new_id(struct uuid_source *ids, char id[UUID_TEXT_LEN + 1]);
 
+/* The width of a host name column, which exceeds any machine name. */
+#define INSTANCE_MACHINE_SIZE 256
+
+/** The name of this machine, or "". */
+void instance_machine(char name[INSTANCE_MACHINE_SIZE]);
+
 /** Queues the write of an instance's row, with this machine's name. */
 enum status instance_write(struct db *db, const char *id, int64_t lives_us,
                            struct diag *diag) MUST_CHECK;

@@ -1,5 +1,6 @@
 /*
- * Aggregate set -- a set of aggregate types: the listed ones, or all others.
+ * Aggregate set -- a set of aggregate types or event types: the listed ones, or
+ * all others.
  */
 #ifndef HOST_ENGINE_ROWS_AGGREGATE_SET_H
 #define HOST_ENGINE_ROWS_AGGREGATE_SET_H

@@ -92,10 +92,12 @@ static enum status verify(struct db *db, const struct db_value *params,
                     "a consumer was changed by another process");
 }
 
-enum status checkpoint_moves_queue(
-    struct db *db, const char *source, const char *instance,
-    enum checkpoint_stage stage, struct checkpoint_move *moves, size_t count,
-    int64_t position, struct checkpoint_bloat *bloat, struct diag *diag)
+enum status checkpoint_moves_queue(struct db *db, const char *source,
+                                   const char *instance,
+                                   struct checkpoint_move *moves, size_t count,
+                                   int64_t position,
+                                   struct checkpoint_bloat *bloat,
+                                   struct diag *diag)
 {
     const enum sql_statement move = bloat->dead >= BLOATED
                                         ? SQL_CHECKPOINTS_MOVE_NEWEST
@@ -104,8 +106,7 @@ enum status checkpoint_moves_queue(
     struct arena arena = ARENA_EMPTY;
     size_t lists = (db_abilities(db) & DB_READS_NO_JSON) != 0 ? LISTS : 0;
     struct db_value params[COMMON_PARAMS + LISTS] = {
-        db_null(), db_string(source),
-        stage == CHECKPOINT_LOCK ? db_null() : db_integer(position),
+        db_null(), db_string(source), db_integer(position),
         db_string(instance)};
     enum status status;
 
@@ -119,8 +120,7 @@ enum status checkpoint_moves_queue(
     status = db_queue(
         db, DB_BIND_N(move, params, lists > 0 ? COMMON_PARAMS + lists : 3),
         (int64_t)count, -1, diag);
-    params[2] = db_integer(position);
-    if (status == STATUS_OK && stage != CHECKPOINT_MOVE_LOCKED)
+    if (status == STATUS_OK)
         status = verify(db, params, COMMON_PARAMS + lists, count, diag);
     bloat->moved += count;
     arena_free(&arena);

@@ -29,19 +29,12 @@ struct checkpoint_bloat {
     int64_t due_at; /* monotonic time of the next count */
 };
 
-/** A transaction that must not see the new positions moves in two stages. */
-enum checkpoint_stage {
-    CHECKPOINT_LOCK_AND_MOVE,
-    CHECKPOINT_LOCK,
-    CHECKPOINT_MOVE_LOCKED,
-};
-
 /** Moves the checkpoints to `position`, in the caller's transaction. Sorts
  * `moves`, so that all hosts lock in one order. If an assumption is wrong, this
  * call or the commit returns CONFLICT. */
 enum status checkpoint_moves_queue(struct db *db, const char *source,
                                    const char *instance,
-                                   enum checkpoint_stage stage,
+
                                    struct checkpoint_move *moves, size_t count,
                                    int64_t position,
                                    struct checkpoint_bloat *bloat,

@@ -208,6 +208,7 @@ static struct letter keep_letter(const struct reading *r,
     kept.type = arena_string(arena, r->message.type.data != NULL
                                         ? r->message.type
                                         : TEXT_LITERAL(""));
+    kept.message_id = r->message.id;
     if (r->detail == DEAD_LETTER_WHOLE)
         kept.message = keep_message(&r->message, arena);
     return kept;

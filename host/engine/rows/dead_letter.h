@@ -52,7 +52,8 @@ struct letter {
     const char *reason; /* NULL: the message itself has not failed */
     /* Set only with DEAD_LETTER_WHOLE; may be NULL. */
     const char *class, *trace;
-    const char *type; /* message type; "" if unknown */
+    const char *type;       /* message type; "" if unknown */
+    struct uuid message_id; /* set with the type */
     /* The message, set only with DEAD_LETTER_WHOLE. Position 0 means that there
      * is no readable copy. */
     struct message message;
@@ -71,7 +72,7 @@ struct letters {
 
 enum dead_letter_detail {
     DEAD_LETTER_BARE,  /* without type and message */
-    DEAD_LETTER_TYPE,  /* with the type only */
+    DEAD_LETTER_TYPE,  /* with the type and id only */
     DEAD_LETTER_WHOLE, /* everything */
 };
 

@@ -1,8 +1,7 @@
 /*
  * Delivery name -- the name from which a consumer derives its delivery
  * ids and idempotency keys. It is the consumer's first name, so a message gets
- * the same keys before and after a rename. It is stored in the `changes` column
- * of the owner's row (engine/rows/owner.h).
+ * the same keys before and after a rename. It is stored in the consumer's row.
  */
 #ifndef HOST_ENGINE_ROWS_DELIVERY_NAME_H
 #define HOST_ENGINE_ROWS_DELIVERY_NAME_H

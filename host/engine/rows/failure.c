@@ -1,5 +1,6 @@
 #include "engine/rows/failure.h"
 
+#include "base/clock.h"
 #include "base/text.h"
 
 #include <stdarg.h>
@@ -142,4 +143,11 @@ bool failure_class_is(const char *class, const char *wanted)
 
     return class != NULL && strncmp(class, wanted, len) == 0 &&
            (class[len] == '\0' || class[len] == '.');
+}
+
+int64_t failure_config_delay(int64_t age_us)
+{
+    const int64_t delay = age_us / 4, most = 60 * CLOCK_SECOND;
+
+    return delay < CLOCK_SECOND ? CLOCK_SECOND : delay < most ? delay : most;
 }

@@ -25,7 +25,7 @@ struct failure {
     bool permanent;    /* moontide.permanent: no further attempts */
     bool waits;        /* no attempt was made; retry without limit */
     bool dead_letter;  /* permanent, and a dead letter under any policy */
-    int64_t snooze_us; /* moontide.snooze: the delay that it asked for */
+    int64_t snooze_us; /* the delay of moontide.snooze, or of a wait; or 0 */
     enum blame blame;
     char class[FAILURE_CLASS_SIZE];
     char reason[FAILURE_REASON_SIZE];
@@ -68,6 +68,26 @@ size_t failure_class_stem(const char *class);
 
 /** Whether `class`, which may be NULL, is `wanted` or one of its subclasses. */
 bool failure_class_is(const char *class, const char *wanted);
+
+/* The call needs a secret or an allowed host that this host lacks. */
+#define FAILURE_CONFIG "config"
+
+/** The delay after FAILURE_CONFIG. No attempts are counted, so it grows with
+ * the age of the message. */
+int64_t failure_config_delay(int64_t age_us);
+
+/* A handler has read a projection that is not current. With the subclass, the
+ * wait will end without an operator. */
+#define FAILURE_READ      "read"
+#define FAILURE_READ_SOON FAILURE_READ ".soon"
+
+/* As snooze_us: no delay, even on a clock that stands still. */
+#define FAILURE_AT_ONCE 1
+
+static inline int64_t failure_due_at(int64_t now_us, int64_t snooze_us)
+{
+    return snooze_us == FAILURE_AT_ONCE ? now_us : now_us + snooze_us;
+}
 
 /* The attempt crashed its process. */
 #define FAILURE_CRASH "crash"

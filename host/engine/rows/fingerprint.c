@@ -31,11 +31,10 @@ const char *fingerprint_part_word(enum fingerprint_part part)
 
 /* The revision is written in base 36, so that the largest revision leaves room
  * for the digest. */
-void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
+void fingerprint_set_code(char part[FINGERPRINT_PART_MAX + 1], int64_t revision,
                           const char *digest)
 {
     static const char digits[] = "0123456789abcdefghijklmnopqrstuvwxyz";
-    char *part = fingerprint->part[FINGERPRINT_CODE];
     char number[16];
     size_t at = sizeof(number) - 1;
     int len;
@@ -45,7 +44,7 @@ void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
         number[--at] = digits[revision % REVISION_BASE];
         revision /= REVISION_BASE;
     } while (revision > 0 && at > 0);
-    len = snprintf(part, sizeof(fingerprint->part[0]), "%s.%s", number + at,
+    len = snprintf(part, FINGERPRINT_PART_MAX + 1, "%s.%s", number + at,
                    digest);
     assert(len > 0 && len <= FINGERPRINT_PART_MAX);
     (void)len;
@@ -77,6 +76,8 @@ static bool is_old_digest(const char *part, const struct fingerprint *declared,
     for (int i = 0; p == FINGERPRINT_KEY && i < FINGERPRINT_EARLIER; i++)
         if (strcmp(part, declared->earlier_keys[i]) == 0)
             return true;
+    if (p == FINGERPRINT_CODE)
+        return strcmp(part, declared->files) == 0;
     return p == FINGERPRINT_SHAPE && strcmp(part, declared->raw_shape) == 0;
 }
 
@@ -92,7 +93,7 @@ void fingerprint_renew(struct stored_fingerprint *stored,
     if (!stored->old_digests)
         return;
     stored->old_digests = false;
-    for (int p = FINGERPRINT_KEY; p <= FINGERPRINT_SHAPE; p++) {
+    for (int p = FINGERPRINT_KEY; p < FINGERPRINT_PARTS; p++) {
         renew_part(stored->part[p], declared, p);
         renew_part(stored->former[p], declared, p);
         /* The scripts that stored this part may still return. */
@@ -127,7 +128,8 @@ bool fingerprint_rename(struct stored_fingerprint *stored,
 {
     const struct stored_fingerprint before = *stored;
 
-    for (int p = 0; fingerprint_is_stored(&before) && p < FINGERPRINT_CODE; p++)
+    for (int p = 0; fingerprint_is_stored(&before) && p < FINGERPRINT_PARTS;
+         p++)
         if (strcmp(stored->part[p], from->part[p]) == 0)
             memcpy(stored->part[p], to->part[p], sizeof(stored->part[p]));
     return !fingerprint_same_digests(stored, &before);
@@ -152,7 +154,7 @@ void fingerprint_version(const struct fingerprint *fingerprint,
     digest_end(&digest, out);
     memcpy(out, key, key_len);
     digest_begin(&digest);
-    digest_text(&digest, text_of(fingerprint->part[FINGERPRINT_CODE]));
+    digest_text(&digest, text_of(fingerprint->files));
     if (fingerprint->key_values[0] != '\0')
         digest_text(&digest, text_of(fingerprint->key_values));
     digest_end(&digest, code);
@@ -160,11 +162,24 @@ void fingerprint_version(const struct fingerprint *fingerprint,
            DIGEST_LEN - FINGERPRINT_VERSION_PREFIX);
 }
 
-void fingerprint_accept(struct stored_fingerprint *stored,
-                        const struct fingerprint *declared)
+static void take_parts(struct stored_fingerprint *stored,
+                       const struct fingerprint *declared)
 {
     memcpy(stored->part, declared->part, sizeof(stored->part));
     stored->old_digests = false;
+}
+
+void fingerprint_accept(struct stored_fingerprint *stored,
+                        const struct fingerprint *declared)
+{
+    const struct fingerprint_change change = fingerprint_compare(stored,
+                                                                 declared);
+
+    if (fingerprint_is_code_only(&change)) {
+        stored->has_note = true;
+        stored->note = 0;
+    }
+    take_parts(stored, declared);
 }
 
 void fingerprint_rebuild(struct stored_fingerprint *stored,
@@ -173,10 +188,24 @@ void fingerprint_rebuild(struct stored_fingerprint *stored,
     fingerprint_renew(stored, declared);
     if (fingerprint_compare(stored, declared).verdict > FINGERPRINT_NEW)
         memcpy(stored->former, stored->part, sizeof(stored->former));
-    fingerprint_accept(stored, declared);
+    take_parts(stored, declared);
 }
 
 /* --- comparison ----------------------------------------------------------- */
+
+bool fingerprint_is_code_only(const struct fingerprint_change *change)
+{
+    return change->part[FINGERPRINT_CODE] &&
+           !change->part[FINGERPRINT_SOURCES] &&
+           !change->part[FINGERPRINT_KEY] && !change->part[FINGERPRINT_SHAPE];
+}
+
+/* An earlier release let a projection continue with other code, and stored no
+ * digest of that code. */
+static bool knows_code(const struct stored_fingerprint *stored)
+{
+    return !stored->old_digests || !stored->has_note;
+}
 
 static struct fingerprint_change
 compare(const struct stored_fingerprint *stored,
@@ -199,6 +228,9 @@ compare(const struct stored_fingerprint *stored,
         else if (retracting && change.part[FINGERPRINT_KEY])
             change.needs_rebuild = "handles " READ_MODEL_RETRACTED
                                    " and has a changed key";
+    } else if (change.part[FINGERPRINT_CODE] && declared->binds_code &&
+               knows_code(stored)) {
+        change.verdict = FINGERPRINT_CHANGED;
     } else if (change.part[FINGERPRINT_CODE]) {
         change.verdict = revision_of(declared->part[FINGERPRINT_CODE]) >
                                  revision_of(stored->part[FINGERPRINT_CODE])

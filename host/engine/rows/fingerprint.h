@@ -17,7 +17,7 @@ enum fingerprint_part {
     FINGERPRINT_SOURCES, /* source, aggregates, event types */
     FINGERPRINT_KEY,     /* key and number of partitions */
     FINGERPRINT_SHAPE,   /* fields and tables */
-    FINGERPRINT_CODE,    /* revision and code */
+    FINGERPRINT_CODE,    /* revision, and the code that it can reach */
     FINGERPRINT_PARTS,
 };
 
@@ -32,6 +32,11 @@ struct fingerprint {
     /* The key hashes of 0.4.0 and 0.3.0, or "". They differ if the key function
      * reads the whole module `moontide`. */
     char earlier_keys[FINGERPRINT_EARLIER][DIGEST_LEN + 1];
+    /* The revision and a digest of whole files. It goes into the version, and
+     * was the code part until 0.7.0. */
+    char files[FINGERPRINT_PART_MAX + 1];
+    /* There is no on_change, so other code is FINGERPRINT_CHANGED. */
+    bool binds_code;
     /* Digests the values that the key reads if they can come from settings, or
      * is "". Only the version includes it. */
     char key_values[DIGEST_LEN + 1];
@@ -42,8 +47,8 @@ struct stored_fingerprint {
     char part[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
     /* The parts from before the last rebuild that changed them. */
     char former[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
-    /* Set by the migration: the parts also match raw_shape and earlier_keys,
-     * until fingerprint_renew has replaced them. */
+    /* Set by the migration: the parts also match raw_shape, earlier_keys and
+     * files, until fingerprint_renew has replaced them. */
     bool old_digests;
     bool has_note; /* see engine/rows/code_note.h */
     int64_t note;
@@ -61,7 +66,7 @@ enum fingerprint_verdict {
     FINGERPRINT_NEW,         /* nothing is stored yet */
     FINGERPRINT_OLDER_CODE,  /* history was applied by different code */
     FINGERPRINT_REBUILD_DUE, /* the code differs, and the revision was raised */
-    FINGERPRINT_CHANGED,     /* sources, key or shape differ */
+    FINGERPRINT_CHANGED,     /* sources, key, shape or bound code differ */
 };
 
 struct fingerprint_change {
@@ -77,8 +82,8 @@ struct fingerprint_change {
 /** "sources", "key", "shape", "code". */
 const char *fingerprint_part_word(enum fingerprint_part part);
 
-/** Sets the code part. `digest` comes from base/digest.h. */
-void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
+/** Writes a code part, or `files`. `digest` comes from base/digest.h. */
+void fingerprint_set_code(char part[FINGERPRINT_PART_MAX + 1], int64_t revision,
                           const char *digest);
 
 /** Marks the sources part of a projection that handles retractions. */
@@ -88,7 +93,11 @@ struct fingerprint_change
 fingerprint_compare(const struct stored_fingerprint *stored,
                     const struct fingerprint *declared);
 
-/** Accepts a declaration without a rebuild. The former parts are kept. */
+/** Whether the code differs, and nothing else. */
+bool fingerprint_is_code_only(const struct fingerprint_change *change);
+
+/** Accepts a declaration without a rebuild. The former parts are kept. If only
+ * the code differs, the note is set for good. */
 void fingerprint_accept(struct stored_fingerprint *stored,
                         const struct fingerprint *declared);
 
@@ -97,14 +106,14 @@ void fingerprint_accept(struct stored_fingerprint *stored,
 void fingerprint_rebuild(struct stored_fingerprint *stored,
                          const struct fingerprint *declared);
 
-/** Replaces each part that equals the part of `from` with the part of `to`. The
- * code part is kept. Returns false if nothing changes. */
+/** Replaces each part that equals the part of `from` with the part of `to`.
+ * Returns false if nothing changes. */
 bool fingerprint_rename(struct stored_fingerprint *stored,
                         const struct fingerprint *from,
                         const struct fingerprint *to);
 
-/** Replaces the digests that an earlier release computed for the declared key
- * and shape. Clears old_digests if both parts are then current. */
+/** Replaces the digests that an earlier release computed for the declaration.
+ * Clears old_digests if all parts are then current. */
 void fingerprint_renew(struct stored_fingerprint *stored,
                        const struct fingerprint *declared);
 
@@ -141,7 +150,7 @@ enum status fingerprint_check_accept(const struct fingerprint_change *change,
 #define FINGERPRINT_VERSION_KEY    5
 #define FINGERPRINT_VERSION_PREFIX (DIGEST_LEN / 2)
 
-/** Digests all parts into the version that engine/rows/owner.h compares.
+/** Digests all parts into the version of a declaration.
  * Versions that differ only in their code have the same prefix. Its first
  * FINGERPRINT_VERSION_KEY characters depend only on the key. */
 void fingerprint_version(const struct fingerprint *fingerprint,

@@ -1,254 +1,313 @@
 #include "engine/rows/missed_range.h"
 
-#include "base/buffer.h"
+#include "base/json.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
+#include <stdio.h>
 
-/* A row's name has the consumer's id, its epoch and the source. Its value is
- * "AFTER UPTO", then each edge as "KEY COUNT POSITION...", then the type and
- * its exceptions as "LENGTH:TEXT". Aggregates may follow in that form, after
- * "=" (only these) or "^" (all others), and then "!ATTEMPTS SUSPECT_THROUGH".
- * A deferred range continues with "?", and an ordinary one with "@REMOVED_AT".
- * An inexact range has only "AFTER UPTO". */
-#define KIND        "passed-type"
-#define KIND_CLOSED "missed-events"
+/* A row's name has the consumer's id and the source. Its key orders the rows.
+ */
+#define KIND "missed-range"
+
+static const char *const PHASES[] = {"open", "closed", "taken", "inherited"};
 
 static const char *name_of(const struct missed_ranges *all)
 {
     struct buffer text = BUFFER_EMPTY;
     const char *name;
 
-    buffer_printf(&text, "%s %" PRId64 " %s", all->row->id, all->row->epoch,
-                  all->source);
+    buffer_printf(&text, "%s %s", all->consumer_id, all->source);
     name = arena_string(all->arena, buffer_text(&text));
     buffer_free(&text);
     return name;
 }
 
-const char *missed_range_key(const struct missed_range *r)
+/* --- reading -------------------------------------------------------------- */
+
+static struct json_value member(struct json_value object, const char *name)
 {
-    return r->phase == MISSED_CLOSED || r->narrowed ? r->id : r->type.data;
+    struct json_value value;
+
+    return json_find(object, text_of(name), &value)
+               ? value
+               : (struct json_value){.kind = JSON_NULL};
 }
 
-/* A damaged count must not lead beyond the value. */
-static size_t parse_count(char **rest)
+static struct json_members items_of(struct json_value array)
 {
-    const size_t count = strtoul(*rest, rest, 10);
-
-    return count < strlen(*rest) ? count : 0;
+    return json_members_of(
+        array.kind == JSON_ARRAY ? array : json_first(TEXT_LITERAL("[]")));
 }
 
-static void parse_edge(char **rest, struct arena *arena,
-                       struct missed_edge *edge)
+static int64_t integer_of(struct json_value value)
 {
-    size_t count;
+    int64_t integer;
 
-    edge->key = strtoll(*rest, rest, 10);
-    count = parse_count(rest);
-    edge->at = (struct checkpoints){
-        (int)count, arena_alloc(arena, (count + 1) * sizeof(int64_t))};
-    for (size_t p = 0; p < count; p++)
-        edge->at.position[p] = strtoll(*rest, rest, 10);
+    return json_decode_int64(value, &integer) ? integer : 0;
 }
 
-static const struct text *parse_texts(char **rest, struct arena *arena,
-                                      size_t *count)
+static struct text string_of(struct json_value value, struct arena *arena)
 {
-    struct text *list = NULL;
+    struct buffer decoded = BUFFER_EMPTY;
+    const char *string;
 
-    *count = 0;
-    for (size_t len; (len = parse_count(rest)) > 0; *rest += 1 + len) {
-        list = arena_grow(arena, list, *count, sizeof(*list));
-        list[(*count)++] = text_of(
-            arena_string(arena, (struct text){*rest + 1, len}));
-    }
-    return list;
+    if (value.kind == JSON_STRING)
+        json_decode_string(value, &decoded);
+    string = arena_string(arena, buffer_text(&decoded));
+    buffer_free(&decoded);
+    return text_of(string);
 }
 
-static struct missed_range parse(const struct state_row *row, bool closed,
-                                 struct arena *arena)
+static struct aggregate_set parse_names(struct json_value object,
+                                        struct arena *arena)
 {
-    struct missed_range r = {.id = row->key, .type = text_of(row->key)};
-    const struct text *types;
-    size_t count;
-    char *rest;
+    const bool except = member(object, "except").kind == JSON_ARRAY;
+    struct json_members items = items_of(
+        member(object, except ? "except" : "only"));
+    struct text *names = NULL;
+    size_t count = 0;
 
-    r.after = strtoll(row->value, &rest, 10);
-    r.upto = strtoll(rest, &rest, 10);
-    parse_edge(&rest, arena, &r.left);
-    parse_edge(&rest, arena, &r.returned);
-    types = parse_texts(&rest, arena, &count);
-    r.aggregates.except = *rest != '=';
-    if (*rest == '=' || *rest == '^') {
-        rest++;
-        r.aggregates.names = parse_texts(&rest, arena, &r.aggregates.count);
+    for (struct json_value item; json_items_next(&items, &item);) {
+        names = arena_grow(arena, names, count, sizeof(*names));
+        names[count++] = string_of(item, arena);
     }
-    if (*rest == '!') {
-        r.attempts = strtoll(rest + 1, &rest, 10);
-        r.suspect_through = strtoll(rest, &rest, 10);
+    return (struct aggregate_set){names, count, except};
+}
+
+static struct missed_edge parse_edge(struct json_value object,
+                                     struct arena *arena)
+{
+    struct missed_edge edge = {.key = integer_of(member(object, "key"))};
+    struct json_members items = items_of(member(object, "positions"));
+    struct checkpoints *at = &edge.at;
+
+    for (struct json_value item; json_items_next(&items, &item);) {
+        at->position = arena_grow(arena, at->position, (size_t)at->partitions,
+                                  sizeof(int64_t));
+        at->position[at->partitions++] = integer_of(item);
     }
-    r.deferred = *rest == '?';
-    if (rest[r.deferred] == '@')
-        r.removed_at = strtoll(rest + r.deferred + 1, NULL, 10);
-    r.phase = closed ? MISSED_CLOSED : count > 0 ? MISSED_OPEN : MISSED_INEXACT;
-    if (count > 0) {
-        r.type = types[0];
-        r.except = types + 1;
-        r.nexcept = count - 1;
-        r.narrowed = !closed && !text_equal(r.type, text_of(row->key));
-    }
+    return edge;
+}
+
+static struct missed_range parse(struct json_value json, struct arena *arena)
+{
+    const struct text phase = string_of(member(json, "phase"), arena);
+    struct missed_range r = {
+        .events = {parse_names(member(json, "types"), arena),
+                   parse_names(member(json, "aggregates"), arena)},
+        .left = parse_edge(member(json, "left"), arena),
+        .returned = parse_edge(member(json, "returned"), arena),
+        .removed_at = integer_of(member(json, "removed_at")),
+        .after = integer_of(member(json, "after")),
+        .attempts = integer_of(member(json, "attempts")),
+        .suspect_through = integer_of(member(json, "suspect_through"))};
+
+    for (size_t i = 0; i < sizeof(PHASES) / sizeof(*PHASES); i++)
+        if (text_equal(phase, text_of(PHASES[i])))
+            r.phase = (enum missed_phase)i;
     return r;
 }
 
-enum status missed_ranges_read(struct missed_ranges *all, bool closed,
-                               struct diag *diag)
+enum status missed_ranges_read(struct missed_ranges *all, struct diag *diag)
 {
     struct state_row *rows;
     size_t count;
-    enum status status = state_table_list(
-        all->state, closed ? KIND_CLOSED : KIND, name_of(all), all->arena,
-        &rows, &count, diag);
+    enum status status = state_table_list(all->state, KIND, name_of(all),
+                                          all->arena, &rows, &count, diag);
 
+    all->list = NULL;
+    all->count = 0;
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        all->list = arena_grow(all->arena, all->list, all->count,
-                               sizeof(*all->list));
-        all->list[all->count++] = parse(&rows[i], closed, all->arena);
+        const struct text json = text_of(rows[i].value);
+
+        if (json_check(json, NULL, NULL) != STATUS_OK)
+            return diag_set(diag, STATUS_PERMANENT,
+                            "the row '" KIND "', '%s', '%s' of MOONTIDE_STATE "
+                            "is not JSON; restore or delete it",
+                            rows[i].name, rows[i].key);
+        missed_ranges_add(all, parse(json_first(json), all->arena));
     }
     return status;
 }
 
-enum status missed_ranges_read_all(struct missed_ranges *all, struct diag *diag)
-{
-    enum status status = missed_ranges_read(all, true, diag);
+/* --- writing -------------------------------------------------------------- */
 
-    return status == STATUS_OK ? missed_ranges_read(all, false, diag) : status;
+static void write_names(const char *key, struct aggregate_set set,
+                        struct buffer *json)
+{
+    buffer_printf(json, ",\"%s\":{\"%s\":[", key,
+                  set.except ? "except" : "only");
+    for (size_t i = 0; i < set.count; i++) {
+        buffer_append_string(json, i > 0 ? "," : "");
+        json_write_string(json, set.names[i]);
+    }
+    buffer_append_string(json, "]}");
 }
 
-static void write_edge(const struct missed_edge *edge, struct buffer *value)
+static void write_edge(const char *key, const struct missed_edge *edge,
+                       struct buffer *json)
 {
-    buffer_printf(value, " %" PRId64 " %d", edge->key, edge->at.partitions);
+    buffer_printf(json, ",\"%s\":{\"key\":%" PRId64 ",\"positions\":[", key,
+                  edge->key);
     for (int p = 0; p < edge->at.partitions; p++)
-        buffer_printf(value, " %" PRId64, edge->at.position[p]);
+        buffer_printf(json, "%s%" PRId64, p > 0 ? "," : "",
+                      edge->at.position[p]);
+    buffer_append_string(json, "]}");
 }
 
-static void write_texts(const struct text *list, size_t count,
-                        struct buffer *value)
+static void write_range(const struct missed_range *r, struct buffer *json)
 {
-    for (size_t i = 0; i < count; i++) {
-        buffer_printf(value, " %zu:", list[i].len);
-        buffer_append_text(value, list[i]);
-    }
+    buffer_printf(json, "{\"phase\":\"%s\"", PHASES[r->phase]);
+    write_names("types", r->events.types, json);
+    write_names("aggregates", r->events.aggregates, json);
+    write_edge("left", &r->left, json);
+    write_edge("returned", &r->returned, json);
+    buffer_printf(json,
+                  ",\"removed_at\":%" PRId64 ",\"after\":%" PRId64
+                  ",\"attempts\":%" PRId64 ",\"suspect_through\":%" PRId64 "}",
+                  r->removed_at, r->after, r->attempts, r->suspect_through);
 }
 
-enum status missed_range_put(const struct missed_ranges *all,
-                             const struct missed_range *r, struct diag *diag)
+enum status missed_ranges_write(const struct missed_ranges *all,
+                                struct diag *diag)
 {
-    const bool closed = r->phase == MISSED_CLOSED;
-    struct buffer value = BUFFER_EMPTY;
-    enum status status;
+    const char *name = name_of(all);
+    struct buffer json = BUFFER_EMPTY;
+    enum status status = state_table_delete(all->state, KIND, name, NULL, diag);
 
-    if (r->after >= r->upto || aggregate_set_is_empty(r->aggregates))
-        return missed_range_delete(all, r, diag);
-    buffer_printf(&value, "%" PRId64 " %" PRId64, r->after, r->upto);
-    if (r->phase != MISSED_INEXACT) {
-        write_edge(&r->left, &value);
-        write_edge(&r->returned, &value);
-        write_texts(&r->type, 1, &value);
-        write_texts(r->except, r->nexcept, &value);
-        if (r->aggregates.count > 0)
-            buffer_append_string(&value, r->aggregates.except ? "^" : "=");
-        write_texts(r->aggregates.names, r->aggregates.count, &value);
+    for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
+        const struct missed_range *r = &all->list[i];
+        char key[24];
+
+        if (r->phase == MISSED_CLOSED &&
+            r->after >= checkpoints_highest(&r->returned.at))
+            continue;
+        (void)snprintf(key, sizeof(key), "%04zu", i);
+        buffer_clear(&json);
+        write_range(r, &json);
+        status = state_table_put(all->state, KIND, name, key, json.data, diag);
     }
-    if (closed && r->suspect_through > r->after)
-        buffer_printf(&value, "!%" PRId64 " %" PRId64, r->attempts,
-                      r->suspect_through);
-    if (r->phase == MISSED_OPEN && r->deferred)
-        buffer_append_char(&value, '?');
-    if (missed_range_is_ordinary(r))
-        buffer_printf(&value, "@%" PRId64, r->removed_at);
-    status = state_table_put(all->state, closed ? KIND_CLOSED : KIND,
-                             name_of(all), missed_range_key(r), value.data,
-                             diag);
-    buffer_free(&value);
+    buffer_free(&json);
     return status;
 }
 
-enum status missed_range_delete(const struct missed_ranges *all,
-                                const struct missed_range *r, struct diag *diag)
-{
-    const bool closed = r->phase == MISSED_CLOSED;
+/* --- changing the list ---------------------------------------------------- */
 
-    return state_table_delete(all->state, closed ? KIND_CLOSED : KIND,
-                              name_of(all), missed_range_key(r), diag);
+void missed_ranges_add(struct missed_ranges *all, struct missed_range range)
+{
+    if (event_set_is_empty(range.events))
+        return;
+    all->list = arena_grow(all->arena, all->list, all->count, sizeof(range));
+    all->list[all->count++] = range;
 }
 
-bool missed_range_is_ordinary(const struct missed_range *r)
+struct missed_ranges missed_ranges_cut(struct missed_ranges *all,
+                                       enum missed_phase phase,
+                                       struct event_set events)
 {
-    return r->removed_at != 0;
+    const struct missed_ranges before = *all;
+    struct missed_ranges parts = {.arena = all->arena};
+
+    all->list = NULL;
+    all->count = 0;
+    for (size_t i = 0; i < before.count; i++) {
+        struct missed_range r = before.list[i];
+        const struct event_set cut = r.phase == phase
+                                         ? events
+                                         : (struct event_set){.types.count = 0};
+        const struct event_sets rest = event_set_minus(r.events, cut,
+                                                       all->arena);
+
+        r.events = event_set_both(r.events, cut, all->arena);
+        missed_ranges_add(&parts, r);
+        for (size_t k = 0; k < rest.count; k++) {
+            r.events = rest.list[k];
+            missed_ranges_add(all, r);
+        }
+    }
+    return parts;
 }
 
-bool missed_range_is_wildcard(const struct missed_range *r)
+static void lower(struct missed_edge *edge, int64_t position)
 {
-    return text_equal(r->type, TEXT_LITERAL("*"));
-}
-
-bool missed_range_covers(const struct missed_range *r, struct text type)
-{
-    for (size_t i = 0; i < r->nexcept; i++)
-        if (text_equal(r->except[i], type))
-            return false;
-    return missed_range_is_wildcard(r) || text_equal(r->type, type);
-}
-
-bool missed_range_exclude(struct missed_range *r, struct text type,
-                          struct arena *arena)
-{
-    struct text *list;
-
-    if (text_equal(type, r->type) || !missed_range_covers(r, type))
-        return false;
-    list = arena_alloc(arena, (r->nexcept + 1) * sizeof(*list));
-    for (size_t i = 0; i < r->nexcept; i++)
-        list[i] = r->except[i];
-    list[r->nexcept++] = type;
-    r->except = list;
-    return true;
-}
-
-enum status missed_ranges_clear(struct missed_ranges *all, struct diag *diag)
-{
-    enum status status = missed_ranges_read_all(all, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < all->count; i++)
-        status = missed_range_delete(all, &all->list[i], diag);
-    return status;
-}
-
-static void lower(int64_t *position, int64_t to)
-{
-    *position = *position < to ? *position : to;
+    for (int p = 0; p < edge->at.partitions; p++)
+        if (edge->at.position[p] > position)
+            edge->at.position[p] = position;
 }
 
 enum status missed_ranges_seek(struct missed_ranges *all, int64_t position,
                                struct diag *diag)
 {
-    struct consumer_row row = *all->row;
-    struct missed_ranges next = *all;
-    enum status status = missed_ranges_clear(all, diag);
+    const enum status status = missed_ranges_read(all, diag);
 
-    row.epoch++;
-    next.row = &row;
-    for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
-        struct missed_range *r = &all->list[i];
-
-        if (r->phase == MISSED_INEXACT)
-            continue;
-        /* Without the handler, the repeated events are missed too. */
-        lower(r->phase == MISSED_OPEN ? &r->after : &r->upto, position);
-        for (int p = 0; p < r->left.at.partitions; p++)
-            lower(&r->left.at.position[p], position);
-        status = missed_range_put(&next, r, diag);
+    /* Without the handler, the repeated events are missed too. */
+    for (size_t i = 0; i < all->count; i++) {
+        lower(&all->list[i].left, position);
+        lower(&all->list[i].returned, position);
     }
-    return status;
+    return status == STATUS_OK && all->count > 0
+               ? missed_ranges_write(all, diag)
+               : status;
+}
+
+/* --- edges ---------------------------------------------------------------- */
+
+enum missed_side missed_edge_side(const struct missed_edge *edge,
+                                  int64_t position, int partition)
+{
+    if (partition >= 0 && partition < edge->at.partitions &&
+        edge->key != MISSED_UNKNOWN_KEY)
+        return position > edge->at.position[partition] ? MISSED_AFTER
+                                                       : MISSED_BEFORE;
+    return position > checkpoints_highest(&edge->at)  ? MISSED_AFTER
+           : position > checkpoints_lowest(&edge->at) ? MISSED_UNKNOWN
+                                                      : MISSED_BEFORE;
+}
+
+static int64_t max(int64_t a, int64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* Each partition of `a` rises to that of `b`, or else to the lowest of `b`. */
+static struct missed_edge raised(struct missed_edge a,
+                                 const struct missed_edge *b, bool paired,
+                                 struct arena *arena)
+{
+    const int64_t lowest = checkpoints_lowest(&b->at);
+    int64_t *at = arena_alloc(arena, (size_t)a.at.partitions * sizeof(*at));
+
+    for (int p = 0; p < a.at.partitions; p++)
+        at[p] = max(a.at.position[p], paired ? b->at.position[p] : lowest);
+    a.at.position = at;
+    return a;
+}
+
+struct missed_edge missed_edge_later(struct missed_edge a, struct missed_edge b,
+                                     struct arena *arena)
+{
+    const int64_t lowest = max(checkpoints_lowest(&a.at),
+                               checkpoints_lowest(&b.at));
+    const bool paired = a.key == b.key && a.key != MISSED_UNKNOWN_KEY &&
+                        a.at.partitions == b.at.partitions;
+    int64_t *bounds;
+
+    if (b.at.partitions == 0)
+        return a;
+    if (paired || checkpoints_highest(&b.at) <= lowest)
+        return raised(a, &b, paired, arena);
+    if (checkpoints_highest(&a.at) <= lowest)
+        return raised(b, &a, false, arena);
+    bounds = arena_alloc(arena, 2 * sizeof(*bounds));
+    bounds[0] = lowest;
+    bounds[1] = max(checkpoints_highest(&a.at), checkpoints_highest(&b.at));
+    return (struct missed_edge){MISSED_UNKNOWN_KEY, {2, bounds}};
+}
+
+struct missed_edge missed_edge_level(int64_t position, struct arena *arena)
+{
+    int64_t *at = arena_alloc(arena, sizeof(*at));
+
+    *at = position;
+    return (struct missed_edge){MISSED_UNKNOWN_KEY, {1, at}};
 }

@@ -1,28 +1,37 @@
 /*
- * Missed range -- the positions at which a consumer had no handler for an event
- * type. Ranges are rows of MOONTIDE_STATE. A writer holds the lock
+ * Missed range -- the positions at which a consumer had no handler for some
+ * events. Each range is a JSON row of MOONTIDE_STATE. A writer holds the lock
  * of the consumer's checkpoint 0.
  *
- * Invariant: an event of the range's type and aggregates was missed if, and
- * only if, it lies after its partition's checkpoint when the handler left, and
- * not after its partition's checkpoint when the handler returned. For example,
- * two partitions are at 10 and 14, and later at 30 and 25. Events 12 and 28
- * were missed only in the first partition.
+ * Invariant: an event of a range was missed if, and only if, it lies after its
+ * partition's checkpoint when the handler left, and not after its partition's
+ * checkpoint when the handler returned. For example, two partitions are at 10
+ * and 14, and later at 30 and 25. Events 12 and 28 were missed only in the
+ * first partition.
  */
 #ifndef HOST_ENGINE_ROWS_MISSED_RANGE_H
 #define HOST_ENGINE_ROWS_MISSED_RANGE_H
 
-#include "engine/rows/aggregate_set.h"
 #include "engine/rows/checkpoint.h"
+#include "engine/rows/event_set.h"
 #include "store/schema/state_table.h"
 
-#define MISSED_NO_END     INT64_MAX
-#define MISSED_STREAM_KEY 0
+#define MISSED_CLASS                                                           \
+    "rollback" /* of the dead letters, after any deployment                    \
+                */
+
+#define MISSED_STREAM_KEY  0
+#define MISSED_UNKNOWN_KEY (-1)
 
 enum missed_phase {
-    MISSED_OPEN,    /* the handler is absent */
-    MISSED_CLOSED,  /* it has returned, and dead letters are due */
-    MISSED_INEXACT, /* the edges are unknown, so it is only a warning */
+    MISSED_OPEN,   /* the handler is absent */
+    MISSED_CLOSED, /* it has returned, and dead letters are due */
+    /* Another consumer has taken the events. If `returned` has partitions, that
+     * consumer began there, in a later deployment. */
+    MISSED_TAKEN,
+    /* The consumer has taken the events from one that was further, at `left`.
+     */
+    MISSED_INHERITED,
 };
 
 /** The checkpoints at one end of a range. */
@@ -31,74 +40,60 @@ struct missed_edge {
     struct checkpoints at;
 };
 
+enum missed_side { MISSED_BEFORE, MISSED_AFTER, MISSED_UNKNOWN };
+
 struct missed_range {
     enum missed_phase phase;
-    /* It is one of several ranges of its type, as when the handler has stayed
-     * but lost the aggregates. */
-    bool narrowed;
-    /* The rollback cannot run yet, so hosts with the handler may continue. */
-    bool deferred;
-    /* When an ordinary deployment opened it, or 0 if a rollback did. */
-    int64_t removed_at;
-    /* Of a closed or narrowed range. A type has only one other range. */
-    const char *id;
-    struct text type;          /* ends with NUL; may be "*" */
-    const struct text *except; /* the types that "*" leaves out */
-    size_t nexcept;
-    struct aggregate_set aggregates; /* all, unless some have moved or stayed */
-    int64_t after, upto; /* bound the events that have no dead letter yet */
-    /* While the range is open, `returned` is where another consumer has begun
-     * to handle the type, or has no partitions. */
+    struct event_set events;
+    /* Without partitions, `left` is the checkpoints of a removed consumer. */
     struct missed_edge left, returned;
-    /* Batches that began at `after` and did not commit, and the last position
-     * that such a batch has read. */
-    int64_t attempts, suspect_through;
+    int64_t removed_at;
+    bool is_new; /* this deployment opens it; not stored */
+    /* Of a closed range: its dead letters are written up to `after`. Then the
+     * batches that began there and did not commit, and the last position that
+     * such a batch has read. */
+    int64_t after, attempts, suspect_through;
 };
 
 /** The ranges of one consumer and source. The caller sets the first four
  * members, and zeroes the rest. */
 struct missed_ranges {
     const struct state_table *state;
-    const struct consumer_row *row;
-    const char *source;
+    const char *consumer_id, *source;
     struct arena *arena;
     struct missed_range *list;
     size_t count;
 };
 
-/** Adds either the closed ranges or the others to the list. */
-enum status missed_ranges_read(struct missed_ranges *all, bool closed,
+enum status missed_ranges_read(struct missed_ranges *all,
                                struct diag *diag) MUST_CHECK;
-enum status missed_ranges_read_all(struct missed_ranges *all,
-                                   struct diag *diag) MUST_CHECK;
 
-/** Stores a range, or deletes it if it is empty. The list is not changed. */
-enum status missed_range_put(const struct missed_ranges *all,
-                             const struct missed_range *range,
-                             struct diag *diag) MUST_CHECK;
-enum status missed_range_delete(const struct missed_ranges *all,
-                                const struct missed_range *range,
+/** Replaces the stored ranges by the list, except for finished ones. */
+enum status missed_ranges_write(const struct missed_ranges *all,
                                 struct diag *diag) MUST_CHECK;
 
-/** The key of its row among the closed ranges, or among the others. */
-const char *missed_range_key(const struct missed_range *range);
+/** Appends to the list, unless the range has no events. */
+void missed_ranges_add(struct missed_ranges *all, struct missed_range range);
 
-bool missed_range_is_ordinary(const struct missed_range *range);
+/** Takes the events out of the ranges of one phase, and returns those parts. */
+struct missed_ranges missed_ranges_cut(struct missed_ranges *all,
+                                       enum missed_phase phase,
+                                       struct event_set events);
 
-bool missed_range_is_wildcard(const struct missed_range *range);
-bool missed_range_covers(const struct missed_range *range, struct text type);
-
-/** Leaves the type out of a range of "*". Returns whether that has changed the
- * range. */
-bool missed_range_exclude(struct missed_range *range, struct text type,
-                          struct arena *arena);
-
-/** For a seek that raises the epoch: the consumer reads the events after the
- * position again. */
+/** For a backward seek: the consumer reads the later events again. */
 enum status missed_ranges_seek(struct missed_ranges *all, int64_t position,
                                struct diag *diag) MUST_CHECK;
 
-enum status missed_ranges_clear(struct missed_ranges *all,
-                                struct diag *diag) MUST_CHECK;
+/** `partition` is the one that the edge's key function gives, or -1. */
+enum missed_side missed_edge_side(const struct missed_edge *edge,
+                                  int64_t position, int partition);
+
+/** The edge that has passed every event that `a` or `b` has passed. Its key is
+ * unknown if the two have different keys, and their positions overlap. */
+struct missed_edge missed_edge_later(struct missed_edge a, struct missed_edge b,
+                                     struct arena *arena);
+
+/** An edge with all partitions at one position, which fits every key. */
+struct missed_edge missed_edge_level(int64_t position, struct arena *arena);
 
 #endif

@@ -1,6 +1,5 @@
 #include "engine/rows/registry.h"
 
-#include "engine/rows/owner.h"
 #include "sql_statements.h"
 
 #include <assert.h>
@@ -151,12 +150,17 @@ enum status registry_read(struct db *db, const struct consumer_name *name,
     return status;
 }
 
-enum status registry_states(struct db *db, registry_row_fn fn, void *arg,
-                            struct diag *diag)
+enum status registry_states(struct db *db, const char *application,
+                            registry_row_fn fn, void *arg, struct diag *diag)
 {
     struct db_rows *rows;
     bool more = false;
-    enum status status = db_query(db, SQL(CONSUMER_STATES), &rows, diag);
+    enum status status = application != NULL
+                             ? db_query(
+                                   db,
+                                   SQL(CONSUMER_POLL, db_string(application)),
+                                   &rows, diag)
+                             : db_query(db, SQL(CONSUMER_STATES), &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -260,22 +264,6 @@ enum status registry_fingerprint_set(struct db *db, struct consumer_row *row,
     return status;
 }
 
-/* Stores the fingerprint, and makes that declaration the consumer's owner,
- * because the read models belong to it. */
-static enum status set_declaration(struct db *db, struct consumer_row *row,
-                                   const struct fingerprint *declared,
-                                   const struct stored_fingerprint *next,
-                                   struct diag *diag)
-{
-    char version[DIGEST_LEN + 1];
-    enum status status = registry_fingerprint_set(db, row, next, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    fingerprint_version(declared, version);
-    return owner_deploy(db, row->id, version, true, diag);
-}
-
 enum status registry_fingerprint_accept(struct db *db, struct consumer_row *row,
                                         const struct fingerprint *declared,
                                         struct diag *diag)
@@ -283,7 +271,7 @@ enum status registry_fingerprint_accept(struct db *db, struct consumer_row *row,
     struct stored_fingerprint next = row->fingerprint;
 
     fingerprint_accept(&next, declared);
-    return set_declaration(db, row, declared, &next, diag);
+    return registry_fingerprint_set(db, row, &next, diag);
 }
 
 enum status registry_fingerprint_rebuild(struct db *db,
@@ -294,7 +282,7 @@ enum status registry_fingerprint_rebuild(struct db *db,
     struct stored_fingerprint next = row->fingerprint;
 
     fingerprint_rebuild(&next, declared);
-    return set_declaration(db, row, declared, &next, diag);
+    return registry_fingerprint_set(db, row, &next, diag);
 }
 
 enum status registry_rebuilt(struct db *db, const struct consumer_row *row,

@@ -67,7 +67,9 @@ enum status registry_read(struct db *db, const struct consumer_name *name,
 typedef void (*registry_row_fn)(void *arg, const struct consumer_row *row);
 
 /** Reads the rows of all consumers, in one statement. */
-enum status registry_states(struct db *db, registry_row_fn fn, void *arg,
+/* With an application, a further row changes with each of its deployments. */
+enum status registry_states(struct db *db, const char *application,
+                            registry_row_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
 
 /**
@@ -95,11 +97,10 @@ enum fingerprint_verdict registry_verdict(const struct consumer_row *row,
                                           const struct fingerprint *declared);
 
 /**
- * These functions queue the write of the declared fingerprint, and make that
- * declaration the owner (engine/rows/owner.h). `accept` is for a first start
- * or an operator's --accept. `rebuild` belongs in the rebuild's reset
- * transaction. The commit returns CONFLICT if the stored value differs from
- * `row`.
+ * These functions queue the write of the declared fingerprint. `accept` is for
+ * a first start or an operator's --accept. `rebuild` belongs in the rebuild's
+ * reset transaction. The commit returns CONFLICT if the stored value differs
+ * from `row`.
  */
 enum status registry_fingerprint_accept(struct db *db, struct consumer_row *row,
                                         const struct fingerprint *declared,
@@ -120,7 +121,7 @@ enum status registry_set_state(struct db *db, const struct consumer_row *row,
                                enum halt_reason reason, int64_t now_us,
                                struct diag *diag) MUST_CHECK;
 
-/** Queues the write of a fingerprint, and leaves the owner unchanged.
+/** Queues the write of a fingerprint.
  * CONFLICT as for registry_fingerprint_accept. */
 enum status registry_fingerprint_set(struct db *db, struct consumer_row *row,
                                      const struct stored_fingerprint *next,

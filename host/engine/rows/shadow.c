@@ -257,7 +257,6 @@ enum status shadow_delete(const struct shadow *s, struct diag *diag)
         {SQL_UNSUBSCRIBE_SKIPPED, 2, s->row.id, NULL},
         {SQL_UNSUBSCRIBE_UNDELIVERED, 2, s->row.id, NULL},
         {SQL_UNSUBSCRIBE_CHECKPOINTS, 2, s->row.id, NULL},
-        {SQL_OWNER_DELETE, 1, s->row.id, NULL},
         {SQL_UNSUBSCRIBE_CONSUMER, 1, s->row.id, NULL},
         {SQL_UNSUBSCRIBE_LEASES, 2, CONSUMER_TYPE_PROJECTION, s->name},
     };

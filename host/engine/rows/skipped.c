@@ -187,6 +187,16 @@ enum status skips_forget(struct db *db, const char *consumer_id,
 /* Marks a position that has any skip. No real key contains a NUL. */
 #define SOME_KEY TEXT_LITERAL("\0")
 
+void skips_add(struct skips *skips, int64_t position, struct text key)
+{
+    bool added;
+
+    map_put(&skips->entries, entry_key(&skips->arena, position, key), 1,
+            &added);
+    map_put(&skips->entries, entry_key(&skips->arena, position, SOME_KEY), 1,
+            &added);
+}
+
 enum status skips_read(struct db *db, const char *consumer_id,
                        const char *source, int64_t after, int64_t upto,
                        struct skips *skips, struct diag *diag)
@@ -203,18 +213,9 @@ enum status skips_read(struct db *db, const char *consumer_id,
                       &rows, diag);
     if (status != STATUS_OK)
         return status;
-    while ((status = db_next(rows, &more, diag)) == STATUS_OK && more) {
-        struct text key = db_get_bool(rows, 2) ? TEXT_NONE
-                                               : db_get_text(rows, 1);
-        bool added;
-
-        map_put(&skips->entries,
-                entry_key(&skips->arena, db_get_int64(rows, 0), key), 1,
-                &added);
-        map_put(&skips->entries,
-                entry_key(&skips->arena, db_get_int64(rows, 0), SOME_KEY), 1,
-                &added);
-    }
+    while ((status = db_next(rows, &more, diag)) == STATUS_OK && more)
+        skips_add(skips, db_get_int64(rows, 0),
+                  db_get_bool(rows, 2) ? TEXT_NONE : db_get_text(rows, 1));
     db_rows_close(rows);
     return status;
 }

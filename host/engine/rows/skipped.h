@@ -1,6 +1,7 @@
 /*
  * Skipped messages -- messages that a consumer skips permanently. They are
- * stored so that no instance attempts them again.
+ * stored so that no instance attempts them again. Replays have a record of
+ * their own (replay_skips.h).
  */
 #ifndef HOST_ENGINE_ROWS_SKIPPED_H
 #define HOST_ENGINE_ROWS_SKIPPED_H
@@ -52,6 +53,8 @@ enum status skips_forget(struct db *db, const char *consumer_id,
                          const char *source, int64_t position,
                          struct diag *diag) MUST_CHECK;
 
+/** If key.data is NULL, the message is skipped for all its keys. */
+void skips_add(struct skips *skips, int64_t position, struct text key);
 enum status skips_read(struct db *db, const char *consumer_id,
                        const char *source, int64_t after, int64_t upto,
                        struct skips *skips, struct diag *diag) MUST_CHECK;

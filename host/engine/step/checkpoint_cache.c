@@ -118,6 +118,7 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
                                    ? lock.incomplete_through
                                    : 0;
     buffer_clear(&c->replay.swept);
+    c->replay.publishes = false;
     c->replay.finish_at = 0;
     page_cache_clear(env->pages);
     /* If the checkpoints have not moved, the same messages caused the

@@ -22,12 +22,12 @@
 #include "engine/batch/parked.h"
 #include "engine/batch/transaction.h"
 #include "engine/batch/units.h"
-#include "engine/core/acting_owner.h"
 #include "engine/core/attempt_slot.h"
 #include "engine/core/batch_target.h"
 #include "engine/core/observe.h"
 #include "engine/rows/deadline.h"
 #include "engine/step/fire_schedule.h"
+#include "engine/step/missed.h"
 #include "sql_statements.h"
 
 #include <limits.h>
@@ -44,6 +44,7 @@ struct batch {
     struct deadline *rows;
     struct deadline_failed *failed; /* per row; valid where `fails` is set */
     bool *fails;
+    bool *missed; /* per row: its saga has a missed event */
     size_t count; /* rows of this transaction */
     size_t units; /* before the batch was cut */
     int64_t now;  /* deadline_clock */
@@ -108,6 +109,9 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
         waits(c, batch, u->origin, failure->reason);
     else
         fails(c, batch, u->origin, u->attempt, failure);
+    if (failure->waits && failure->snooze_us > 0)
+        batch->failed[u->origin].next_at = failure_due_at(batch->now,
+                                                          failure->snooze_us);
     /* take_rows would put a deadline of class `held` before the others of its
      * saga, which must not wait for a removed handler. */
     if (failure_class_is(failure->class, "rollback"))
@@ -181,7 +185,7 @@ static void take_suspect(const struct consumer *c, struct batch *batch)
     if (count == 0 && batch->count > 0) {
         batch->counted = is_counted(c, &batch->rows[0]);
         batch->counts = !batch->counted && !is_spent(c, &batch->rows[0]) &&
-                        !is_blocked(c, &batch->rows[0]);
+                        !is_blocked(c, &batch->rows[0]) && !batch->missed[0];
         count = 1;
     }
     batch->whole = batch->whole && count == batch->count;
@@ -245,13 +249,15 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
                   "deleted");
             continue;
         }
+        if (batch->missed[i]) {
+            waits(c, batch, i,
+                  "waiting for a dead letter of an event that its saga has "
+                  "missed; retry or delete that dead letter");
+            continue;
+        }
         if (!batch->counted && is_spent(c, row)) {
             failure_restore(&recorded, row->class, row->reason, row->trace);
             fails(c, batch, i, row->attempts, &recorded);
-            continue;
-        }
-        if (acting_owner_awaits(c, row->name, &recorded)) {
-            waits(c, batch, i, recorded.reason);
             continue;
         }
         units_add(c, &(struct unit){
@@ -375,6 +381,21 @@ static enum status take_rows(struct consumer *c, struct batch *batch,
                                                : status;
 }
 
+/* No deadline fires before the missed events are known. */
+static enum status hold_rows(struct consumer *c, struct batch *batch,
+                             struct diag *diag)
+{
+    bool pending;
+    enum status status;
+
+    batch->missed = arena_alloc_zero(&c->arena, batch->count + 1);
+    status = missed_hold(c, batch->rows, batch->count, batch->missed, &pending,
+                         diag);
+    if (pending)
+        batch->count = 0;
+    return status;
+}
+
 static enum status batch_run(struct consumer *c, struct batch *batch,
                              struct transaction_pass *pass, struct diag *diag)
 {
@@ -383,6 +404,8 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
 
     if (status == STATUS_OK)
         status = take_rows(c, batch, diag);
+    if (status == STATUS_OK)
+        status = hold_rows(c, batch, diag);
     if (status != STATUS_OK)
         return status;
     if (batch->count == 0)

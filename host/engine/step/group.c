@@ -13,9 +13,6 @@
  * update "from 100 to 103" misses its rows, so both members roll back without
  * using an attempt. An unconditional update would count the events twice.
  *
- * If the members run queries, the checkpoints are only locked at first, and
- * move at the end. A query would otherwise see the progress of a later member
- * without its rows.
  *
  * A pipelined group has one member, and fills its transaction while the
  * previous commit is pending. If that commit fails, the group rolls back too,
@@ -64,7 +61,7 @@ static enum status begin_member(struct group *g, struct group_member *m,
 }
 
 static enum status move_checkpoints(const struct group *g,
-                                    enum checkpoint_stage stage,
+
                                     struct diag *diag)
 {
     struct consumer *first = g->members[0].consumer;
@@ -96,22 +93,21 @@ static enum status move_checkpoints(const struct group *g,
         }
     }
     status = checkpoint_moves_queue(env->db, first->source, env->instance,
-                                    stage, moves, count, g->position,
+                                    moves, count, g->position,
                                     &first->checkpoints.bloat, diag);
-    if (status == STATUS_OK && !g->pipelined && stage != CHECKPOINT_LOCK)
+    if (status == STATUS_OK && !g->pipelined)
         status = checkpoint_moves_count_dead(env->db, &first->checkpoints.bloat,
                                              diag);
     mem_free(moves);
     return status;
 }
 
-/* A handler's first query may have seen the writes of the wrong members. */
-static bool fits(const struct group *g, const struct applier *applier)
+/* A handler may have queued its first statement. */
+static bool fits(const struct group *g, const struct group_member *m)
 {
-    const enum applier_sharing sharing = applier_sharing(applier);
+    const enum applier_sharing sharing = applier_sharing(&m->consumer->applier);
 
-    return g->pipelined || (sharing != APPLIER_ALONE &&
-                            (sharing != APPLIER_QUERIES || g->queries));
+    return g->pipelined || sharing > (m->apart ? APPLIER_ALONE : APPLIER_APART);
 }
 
 static enum status apply_member(struct group *g, struct group_member *m,
@@ -131,7 +127,7 @@ static enum status apply_member(struct group *g, struct group_member *m,
     applier->ops->end(applier->self);
     m->took_us = clock_monotonic() - began;
     g->repeat = work->pass.repeat;
-    if (status == STATUS_OK && !g->repeat && !fits(g, applier))
+    if (status == STATUS_OK && !g->repeat && !fits(g, m))
         return needs_own(diag);
     return status;
 }
@@ -177,12 +173,10 @@ static enum status fill(struct group *g, struct diag *diag)
     if (status == STATUS_OK)
         status = db_lock_wait(db, g->wait, diag);
     if (status == STATUS_OK)
-        status = move_checkpoints(
-            g, g->queries ? CHECKPOINT_LOCK : CHECKPOINT_LOCK_AND_MOVE, diag);
+        status = move_checkpoints(g, diag);
     if (status == STATUS_OK)
         status = apply_members(g, works, diag);
-    if (status == STATUS_OK && !g->repeat && g->queries)
-        status = move_checkpoints(g, CHECKPOINT_MOVE_LOCKED, diag);
+
     mem_free(works);
     return status;
 }

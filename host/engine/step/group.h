@@ -15,6 +15,7 @@ struct group_member {
     struct consumer *consumer;
     struct poll poll; /* the partitions whose checkpoints are written */
     bool applies;     /* false: it only writes checkpoints */
+    bool apart;       /* it is its group's only member */
     int64_t saved_at; /* the caller's copy of checkpoints.saved_at */
     int64_t took_us;  /* result: the time of its handlers */
 };
@@ -27,8 +28,6 @@ struct group {
     /* The only member's page may end at any position, and its commit may stay
      * pending (engine/batch/pending_commit.h). */
     bool pipelined;
-    /* The members may run queries. Each sees the work of those before it. */
-    bool queries;
 
     /* Results; if one is set, nothing was applied. */
     bool repeat;   /* a page must be applied unit by unit */

@@ -277,9 +277,7 @@ static enum status end_search(struct consumer *c, struct late_watch *w,
 
     if (probe != SOURCE_PROBE_RUNS)
         w->began = 0;
-    /* During a reload, these scripts may ignore rows that the new ones handle.
-     * The next search finds them again. */
-    if (probe != SOURCE_PROBE_DONE || attempt_slot_is_reloading(c->env->slot))
+    if (probe != SOURCE_PROBE_DONE)
         return STATUS_OK;
     more = count > SIZE(LATE_BATCH_ROWS);
     if (count > 0 || w->expired > 0)

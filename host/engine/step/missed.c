@@ -14,6 +14,9 @@
  * If the key function has changed, an event's former partition may be unknown.
  * An event that only some partitions missed then gets a dead letter that asks
  * the operator to check for its effect first.
+ *
+ * A missed reply may be the one that cancels a timeout. A saga's deadlines
+ * therefore wait while it has such a dead letter.
  */
 #include "engine/step/missed.h"
 
@@ -23,11 +26,12 @@
 #include "engine/batch/transaction.h"
 #include "engine/batch/units.h"
 #include "engine/core/attempt_slot.h"
+#include "engine/core/sources.h"
 #include "engine/rows/missed_range.h"
+#include "engine/step/fire_schedule.h"
+#include "sql_statements.h"
 #include "store/topic/events/archived_streams.h"
 #include "store/topic/previous_messages.h"
-
-#define CLASS "rollback" /* also after an ordinary deployment */
 
 /* After this many unfinished attempts, an event gets keyless dead letters. */
 #define KEY_ATTEMPTS 2
@@ -58,21 +62,18 @@ static bool reads(const struct consumer *c, struct text type)
     return filter->ntypes == 0;
 }
 
-enum side { BEFORE, AFTER, UNKNOWN };
-
 /* The partition that another key function chose cannot be computed. */
-static enum side side_of(const struct letters *l,
-                         const struct missed_edge *edge, int partition)
+static enum missed_side side_of(const struct letters *l,
+                                const struct missed_edge *edge, int partition)
 {
-    const int64_t position = l->message->position;
-
     if (edge->key != l->key)
         partition = edge->key == MISSED_STREAM_KEY ? l->message->partition : -1;
-    if (partition >= 0 && partition < edge->at.partitions)
-        return position > edge->at.position[partition] ? AFTER : BEFORE;
-    return position > checkpoints_highest(&edge->at)  ? AFTER
-           : position > checkpoints_lowest(&edge->at) ? UNKNOWN
-                                                      : BEFORE;
+    return missed_edge_side(edge, l->message->position, partition);
+}
+
+static int64_t end_of(const struct missed_range *range)
+{
+    return checkpoints_highest(&range->returned.at);
 }
 
 /* A crash can leave a row beyond its partition's checkpoint. */
@@ -91,11 +92,13 @@ static bool has_row(const struct letters *l, struct text key, int partition)
 
 static void add_letter(struct letters *l, struct text key, int partition)
 {
-    const enum side left = side_of(l, &l->range->left, partition);
-    const enum side returned = side_of(l, &l->range->returned, partition);
-    const bool certain = left == AFTER && returned == BEFORE;
+    const enum missed_side left = side_of(l, &l->range->left, partition);
+    const enum missed_side returned = side_of(l, &l->range->returned,
+                                              partition);
+    const bool certain = left == MISSED_AFTER && returned == MISSED_BEFORE;
 
-    if (left == BEFORE || returned == AFTER || has_row(l, key, partition))
+    if (left == MISSED_BEFORE || returned == MISSED_AFTER ||
+        has_row(l, key, partition))
         return;
     entries_add(l->consumer,
                 &(struct undelivered_entry){
@@ -167,8 +170,7 @@ static enum status write_page(struct letters *l, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < l->page.count; i++) {
         struct message *m = &l->page.messages[i];
 
-        if (missed_range_covers(l->range, m->type) &&
-            aggregate_set_has(l->range->aggregates, m->aggregate_type))
+        if (event_set_has(l->range->events, m))
             status = add_message(l, m, diag);
         if (units_time_is_up(c)) {
             l->range->after = m->position;
@@ -179,8 +181,8 @@ static enum status write_page(struct letters *l, struct diag *diag)
     if (!l->one_by_one)
         l->range->suspect_through = 0;
     if (status == STATUS_OK)
-        status = missed_range_put(&l->ranges, l->range, diag);
-    if (status == STATUS_OK && l->range->after >= l->range->upto)
+        status = missed_ranges_write(&l->ranges, diag);
+    if (status == STATUS_OK && l->range->after >= end_of(l->range))
         status = entries_fence_others(c, diag);
     if (status != STATUS_OK)
         return status;
@@ -193,11 +195,16 @@ static enum status write_page(struct letters *l, struct diag *diag)
 static bool reads_range(const struct consumer *c,
                         const struct missed_range *range, struct arena *arena)
 {
-    const struct aggregate_set read = aggregate_set_of(
-        c->options.filter.aggregates, c->options.filter.naggregates);
+    const struct event_filter *filter = &c->options.filter;
+    const struct event_set read = {
+        aggregate_set_of(filter->types, filter->ntypes),
+        aggregate_set_of(filter->aggregates,
+                         strcmp(c->source, TOPIC_EVENT_STORE) == 0
+                             ? filter->naggregates
+                             : 0)};
 
-    return reads(c, range->type) && !aggregate_set_is_empty(aggregate_set_both(
-                                        range->aggregates, read, arena));
+    return range->phase == MISSED_CLOSED &&
+           !event_set_is_empty(event_set_both(range->events, read, arena));
 }
 
 /* After another removal, a range waits: its events need the key function that
@@ -207,30 +214,25 @@ static enum status find_range(struct letters *l, struct diag *diag)
     const struct consumer *c = l->consumer;
     enum status status;
 
-    l->ranges = (struct missed_ranges){&l->state, &c->row, c->source,
+    l->state = state_table_of(c->env->db, c->env->names);
+    l->ranges = (struct missed_ranges){&l->state, c->row.id, c->source,
                                        .arena = &l->arena};
     l->range = NULL;
-    status = missed_ranges_read(&l->ranges, true, diag);
-    for (size_t i = 0; i < l->ranges.count; i++)
-        if (reads_range(c, &l->ranges.list[i], &l->arena)) {
+    status = missed_ranges_read(&l->ranges, diag);
+    for (size_t i = 0; l->range == NULL && i < l->ranges.count; i++)
+        if (reads_range(c, &l->ranges.list[i], &l->arena))
             l->range = &l->ranges.list[i];
-            break;
-        }
     return status;
 }
 
 static enum status read_page(struct letters *l, struct diag *diag)
 {
     const struct consumer *c = l->consumer;
-    const struct event_range range = {l->range->after, l->range->upto,
+    const struct event_range range = {l->range->after, end_of(l->range),
                                       l->one_by_one ? 1 : c->env->batch,
                                       c->env->batch_bytes};
 
-    l->filter = (struct event_filter){
-        .types = &l->range->type,
-        .ntypes = !missed_range_is_wildcard(l->range),
-        .aggregates = c->options.filter.aggregates,
-        .naggregates = c->options.filter.naggregates};
+    l->filter = event_set_filter(l->range->events);
     return event_page_read(c->topic, c->env->db, &l->filter, &range, &l->page,
                            diag);
 }
@@ -241,16 +243,17 @@ static enum status report(struct letters *l, struct diag *diag)
     const struct log_about about = {.consumer = c->name.name,
                                     .topic = c->source};
     const int64_t began = checkpoints_lowest(&l->range->left.at);
+    const char *types = event_set_describe(l->range->events, &l->arena);
     struct archived_streams archived = {.db = c->env->db, .arena = &l->arena};
     enum status status = STATUS_OK;
 
     if (c->batch.nentries > 0)
         log_write(c->env->log, LOG_WARN, &about,
-                  "the events of type '%s' that it missed without a handler "
+                  "the events of type %s that it missed without a handler "
                   "are now dead letters; apply them with `moontide "
                   "dead-letters retry --consumer %s`",
-                  l->range->type.data, c->name.name);
-    if (l->range->after < l->range->upto)
+                  types, c->name.name);
+    if (l->range->after < end_of(l->range))
         return STATUS_OK;
     if (strcmp(c->source, TOPIC_EVENT_STORE) == 0)
         status = archived_streams_read(&archived, diag);
@@ -258,11 +261,10 @@ static enum status report(struct letters *l, struct diag *diag)
         (archived.through > began &&
          archived_streams_match(&archived, &l->filter, NULL)))
         log_write(c->env->log, LOG_WARN, &about,
-                  "had no handler for '%s' between positions %lld and %lld; "
+                  "had no handler for %s between positions %lld and %lld; "
                   "events that were archived or purged there have no dead "
                   "letters",
-                  l->range->type.data, (long long)began + 1,
-                  (long long)l->range->upto);
+                  types, (long long)began + 1, (long long)end_of(l->range));
     return status;
 }
 
@@ -272,7 +274,7 @@ static enum status count_attempt(struct letters *l, struct diag *diag)
     l->range->attempts++;
     if (!l->one_by_one)
         l->range->suspect_through = l->page.through;
-    return missed_range_put(&l->ranges, l->range, diag);
+    return missed_ranges_write(&l->ranges, diag);
 }
 
 /* Runs `work` in a transaction. Clears *run if the consumer has stopped. */
@@ -282,7 +284,9 @@ static enum status change_range(struct letters *l,
                                 bool *run, struct diag *diag)
 {
     struct consumer *c = l->consumer;
-    const struct missed_range seen = *l->range;
+    const ptrdiff_t index = l->range - l->ranges.list;
+    const size_t count = l->ranges.count;
+    const int64_t after = l->range->after;
     struct checkpoint_lock lock = {.epoch = 0};
     enum status status = transaction_begin(c, run, &lock, diag);
 
@@ -291,8 +295,8 @@ static enum status change_range(struct letters *l,
     /* The commit of a lost connection may have ended during the lock wait. */
     status = find_range(l, diag);
     if (status == STATUS_OK &&
-        (l->range == NULL || strcmp(l->range->id, seen.id) != 0 ||
-         l->range->after != seen.after))
+        (l->range == NULL || l->range - l->ranges.list != index ||
+         l->ranges.count != count || l->range->after != after))
         status = diag_set(diag, STATUS_FENCED,
                           "another process has written the dead letters");
     else if (status == STATUS_OK)
@@ -334,16 +338,13 @@ bool missed_is_due(const struct consumer *c)
 enum status missed_step(struct consumer *c, int64_t key, bool *worked,
                         struct diag *diag)
 {
-    const struct consumer_env *env = c->env;
-    struct letters l = {.consumer = c,
-                        .key = key,
-                        .state = state_table_of(env->db, env->names)};
+    struct letters l = {.consumer = c, .key = key};
     enum status status;
 
-    failure_set(&l.certain, true, CLASS,
+    failure_set(&l.certain, true, MISSED_CLASS,
                 "the event was passed while a deployment had removed its "
                 "handler; retry it to apply it out of order");
-    failure_set(&l.doubtful, true, CLASS,
+    failure_set(&l.doubtful, true, MISSED_CLASS,
                 "the event may have been passed while a deployment had removed "
                 "its handler; the key function has changed since, so check "
                 "for its effect before you retry it");
@@ -352,58 +353,94 @@ enum status missed_step(struct consumer *c, int64_t key, bool *worked,
     if (l.range != NULL) {
         status = write_batch(&l, diag);
         *worked |= status == STATUS_OK;
+        fire_poll_now(sources_first(c));
     }
     event_page_free(&l.page);
     arena_free(&l.arena);
     return status;
 }
 
-/* After an ordinary deployment, other rows fail as their on_error says. */
-static bool must_keep(const struct missed_ranges *ranges,
-                      const struct undelivered_row *row)
+void missed_mark_rows(struct consumer *c, struct undelivered_row *rows,
+                      size_t count)
 {
-    const bool was_missed = failure_class_is(row->class, CLASS);
+    struct failure *failure = NULL;
 
-    for (size_t i = 0; i < ranges->count; i++) {
-        const struct missed_range *r = &ranges->list[i];
-
-        if (r->phase == MISSED_OPEN &&
-            missed_range_covers(r, row->message.type) &&
-            (was_missed || !missed_range_is_ordinary(r)))
-            return true;
+    if (strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) == 0)
+        return;
+    for (struct undelivered_row *row = rows; row < rows + count; row++) {
+        if (!row->has_copy || row->damage != NULL ||
+            reads(c, row->message.type))
+            continue;
+        if (failure == NULL) {
+            failure = arena_alloc(&c->arena, sizeof(*failure));
+            failure_set(failure, true, MISSED_CLASS,
+                        "a deployment has removed the event's handler; deploy "
+                        "the handler again, and then retry the event");
+            failure->dead_letter = true;
+            sources_first(c)->retries.none_holds = false;
+        }
+        row->damage = failure;
     }
-    return false;
 }
 
-static bool lacks_handler(const struct consumer *c,
-                          const struct undelivered_row *row)
+static enum status find_any(struct consumer *c, bool *pending, bool *any,
+                            struct diag *diag)
 {
-    return row->has_copy && row->damage == NULL && !reads(c, row->message.type);
+    struct letters l = {.consumer = c};
+    int64_t one;
+    enum status status = STATUS_OK;
+
+    for (; status == STATUS_OK && l.consumer != NULL && !*pending;
+         l.consumer = l.consumer->sources.next) {
+        status = find_range(&l, diag);
+        *pending = l.range != NULL;
+    }
+    arena_free(&l.arena);
+    return status == STATUS_OK && !*pending
+               ? db_query_int64(c->env->db,
+                                SQL(MISSED_ANY, db_string(c->row.id)), &one,
+                                any, diag)
+               : status;
 }
 
-enum status missed_mark_rows(struct consumer *c, struct undelivered_row *rows,
-                             size_t count, struct diag *diag)
-{
-    const struct consumer_env *env = c->env;
-    const struct state_table state = state_table_of(env->db, env->names);
-    struct missed_ranges ranges = {&state, &c->row, c->source,
-                                   .arena = &c->arena};
-    struct failure *failure;
-    size_t i = 0;
-    enum status status;
+struct holding {
+    const struct deadline *rows;
+    size_t count;
+    bool *held;
+};
 
-    while (i < count && !lacks_handler(c, &rows[i]))
-        i++;
-    if (i == count)
-        return STATUS_OK;
-    failure = arena_alloc(&c->arena, sizeof(*failure));
-    failure_set(failure, true, CLASS,
-                "a deployment has removed the event's handler; deploy the "
-                "handler again, and then retry the event");
-    failure->dead_letter = true;
-    status = missed_ranges_read(&ranges, false, diag);
-    for (; i < count; i++)
-        if (lacks_handler(c, &rows[i]) && must_keep(&ranges, &rows[i]))
-            rows[i].damage = failure;
-    return status;
+static enum status take_held(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct holding *h = arg;
+
+    (void)diag;
+    for (size_t i = 0; i < h->count; i++)
+        h->held[i] |= db_get_bool(row, 1) ||
+                      text_equal(h->rows[i].saga_id, db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+enum status missed_hold(struct consumer *c, const struct deadline *rows,
+                        size_t count, bool *held, bool *pending,
+                        struct diag *diag)
+{
+    struct text *sagas = arena_alloc(&c->arena, count * sizeof(*sagas) + 1);
+    bool any = false;
+    enum status status = STATUS_OK;
+
+    *pending = false;
+    if (count > 0 && !c->retries.none_holds)
+        status = find_any(c, pending, &any, diag);
+    if (status != STATUS_OK || count == 0 || *pending)
+        return status;
+    /* Only a deployment adds a range, and its fence clears this flag. */
+    c->retries.none_holds = !any;
+    for (size_t i = 0; i < count; i++)
+        sagas[i] = rows[i].saga_id;
+    return any ? db_rows_each(
+                     c->env->db,
+                     SQL(MISSED_SAGAS, db_string(c->row.id),
+                         db_string(c->name.name), db_texts(sagas, count)),
+                     take_held, &(struct holding){rows, count, held}, diag)
+               : STATUS_OK;
 }

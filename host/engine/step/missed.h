@@ -6,6 +6,7 @@
 #define HOST_ENGINE_STEP_MISSED_H
 
 #include "engine/core/consumer.h"
+#include "engine/rows/deadline.h"
 
 /** Whether missed_step may have work. It runs no statement. */
 bool missed_is_due(const struct consumer *consumer);
@@ -15,11 +16,15 @@ bool missed_is_due(const struct consumer *consumer);
 enum status missed_step(struct consumer *consumer, int64_t key, bool *worked,
                         struct diag *diag) MUST_CHECK;
 
-/** In a batch of retries: gives `damage` to each row whose handler a rollback
- * has removed, so that it becomes a dead letter. So does a missed event whose
- * handler is absent again. */
-enum status missed_mark_rows(struct consumer *consumer,
-                             struct undelivered_row *rows, size_t count,
-                             struct diag *diag) MUST_CHECK;
+/** In a batch of retries: gives `damage` to each row whose handler is absent,
+ * so that it becomes a dead letter. */
+void missed_mark_rows(struct consumer *consumer, struct undelivered_row *rows,
+                      size_t count);
+
+/** In a batch of deadlines: sets held[i] if the saga of rows[i] has a missed
+ * event. Sets *pending instead while dead letters remain to be written. */
+enum status missed_hold(struct consumer *consumer, const struct deadline *rows,
+                        size_t count, bool *held, bool *pending,
+                        struct diag *diag) MUST_CHECK;
 
 #endif

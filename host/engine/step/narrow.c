@@ -55,8 +55,6 @@ static bool keys_repeat(const struct consumer *c)
 
 static bool may_lag(const struct consumer *c, int64_t now)
 {
-    if (c->acting_owner.single_owner)
-        return false;
     if (!c->options.own_key)
         return now - c->live.narrowed_at < PLAIN_LAG_US;
     for (size_t i = 0; i < c->leases.count; i++)
@@ -64,8 +62,7 @@ static bool may_lag(const struct consumer *c, int64_t now)
                 c->checkpoints.stored.position[c->leases.mine[i]] >
             SIZE(NARROW_KEYED_POSITIONS))
             return false;
-    return keys_repeat(c) && now - c->live.loaded_at >= NARROW_FENCED_US &&
-           now - c->live.narrowed_at < KEYED_LAG_US &&
+    return keys_repeat(c) && now - c->live.narrowed_at < KEYED_LAG_US &&
            now - c->live.applied_at < CONSUMER_BUSY_US &&
            c->page.count <= (size_t)c->env->partitions;
 }

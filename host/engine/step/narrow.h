@@ -7,11 +7,6 @@
 
 #include "engine/core/poll.h"
 
-/** With a key function, no checkpoint lags for this long after the checkpoints
- * are loaded, as they are after FENCED. A deployment can thereby bring them to
- * one position. */
-#define NARROW_FENCED_US (3 * CLOCK_SECOND)
-
 /** Removes the partitions for which the consumer's page has no message, if they
  * may lag. This can remove all of them. It may call the key function. */
 void narrow_poll(struct consumer *consumer, struct poll *poll);

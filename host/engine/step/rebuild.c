@@ -4,9 +4,10 @@
  * numbers the rebuilds, and each read model has the epoch that wrote it.
  *
  * Invariant: one transaction, with all checkpoints locked, raises the epoch
- * above that of every read model, resets the checkpoints and deletes the
- * undelivered and skipped messages. The replay treats read models of older
- * epochs as absent, and a batch of an older epoch cannot commit.
+ * above that of every read model, resets the checkpoints, deletes the
+ * undelivered messages, and replaces the skips by those of operators. The
+ * replay treats read models of older epochs as absent, and a batch of an older
+ * epoch cannot commit.
  *
  * Example: `balances` is at position 900 in epoch 1, and A-7 has a balance of
  * 50. The reset stores epoch 2 and replay_through 900. A-7's row stays in the
@@ -86,7 +87,7 @@ static enum status locked(struct consumer *c, locked_fn fn,
     if (status == STATUS_OK)
         status = lock_result(c, &lock, result, diag);
     if (status == STATUS_OK)
-        status = declared_owns(c, diag);
+        status = declared_is_current(c, diag);
     if (status == STATUS_OK)
         status = fn(c, &lock, result, diag);
     if (status == STATUS_OK && result->changed)
@@ -171,6 +172,9 @@ static enum status end_of_replay(const struct consumer *c, const char *source,
     for (int p = 0; p < stored->partitions; p++)
         if (stored->position[p] > *end)
             *end = stored->position[p];
+    /* No page ends at 0, so such a replay would never finish. */
+    if (*end == 0)
+        *end = CHECKPOINT_NONE;
     if (*end != CHECKPOINT_NONE && topic_table_source(source) == NULL)
         return STATUS_OK;
     status = topic_mark_read(&env->topics, env->db, source, &mark, diag);
@@ -408,6 +412,9 @@ static enum status reset_all(struct consumer *c,
 {
     const struct consumer_env *env = c->env;
     const bool force = terms->force;
+    const struct replay_skips skips = {env->db,      env->names,
+                                       c->name.name, c->options.corrections,
+                                       &env->topics, c->options.retracts};
     struct archived_rebuild archived;
     int64_t epoch, end;
     enum status status = check_history(c, force, diag);
@@ -438,6 +445,10 @@ static enum status reset_all(struct consumer *c,
         status = clear(c, SQL_SKIPPED_CLEAR, diag);
     if (status == STATUS_OK)
         status = clear(c, SQL_UNDELIVERED_CLEAR, diag);
+    if (status == STATUS_OK)
+        status = replay_skips_start(&skips, c->row.id, c->sources.names,
+                                    c->sources.count, terms->replay_skipped,
+                                    diag);
     if (status == STATUS_OK && end == CHECKPOINT_NONE)
         status = drop_all(c, epoch, diag);
     if (status == STATUS_OK)

@@ -20,8 +20,9 @@ struct rebuild_result {
 };
 
 struct rebuild_terms {
-    bool restart; /* start again even during a replay */
-    bool force;   /* rebuild even if history was deleted */
+    bool restart;        /* start again even during a replay */
+    bool force;          /* rebuild even if history was deleted */
+    bool replay_skipped; /* forget the messages that operators have skipped */
     /* rebuild only if the stored declaration still differs */
     bool only_if_changed;
     /** Runs inside db_begin_schema while no batch runs, or is NULL. It sets

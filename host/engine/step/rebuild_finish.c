@@ -1,6 +1,6 @@
 /*
- * Deletes the read models of older epochs in batches, and clears
- * `replay_through` when none is left. A restart continues the deletion.
+ * Deletes the read models of older epochs in batches, and appends the changed
+ * states to the topic. It then clears `replay_through`. A restart continues.
  *
  * Invariant: nothing is deleted until the stored checkpoints of all sources and
  * partitions have reached the end of this replay. Each batch checks that with
@@ -41,17 +41,22 @@ static enum status all_have_read(const struct consumer *c,
     return status;
 }
 
-static enum status sweep(struct consumer *c, struct buffer *after, bool *more,
-                         struct diag *diag)
+static enum status sweep(struct consumer *c, struct buffer *after,
+                         bool *publishes, bool *more, struct diag *diag)
 {
     struct applier_stale stale = {
         .epoch = c->row.epoch,
+        .silent = true,
         .limit = SIZE(REBUILD_SWEEP_ROWS),
     };
+    enum status status;
 
     *more = false;
     if (c->applier.ops->sweep == NULL)
         return STATUS_OK;
+    if (*publishes)
+        return c->applier.ops->publish(c->applier.self, c->env->db, after, more,
+                                       diag);
     /* Read models built from deleted history cannot be recreated, so they are
      * kept. Only those of keys with undelivered messages are deleted. The old
      * read model already includes such a message, so the retry must start from
@@ -60,15 +65,21 @@ static enum status sweep(struct consumer *c, struct buffer *after, bool *more,
         stale.held_by = c->row.id;
         stale.source = c->sources.count > 1 ? NULL : c->source;
     }
-    return c->applier.ops->sweep(c->applier.self, c->env->db, &stale, after,
-                                 more, diag);
+    status = c->applier.ops->sweep(c->applier.self, c->env->db, &stale, after,
+                                   more, diag);
+    *publishes = !*more;
+    if (*publishes)
+        buffer_clear(after);
+    *more = true;
+    return status;
 }
 
 /* Deletes one batch of old read models, or ends the replay. Locking all
  * partitions excludes running batches, and serializes the processes that reach
  * the end together. */
-static enum status finish(struct consumer *c, struct buffer *after, bool *read,
-                          bool *more, struct diag *diag)
+static enum status finish(struct consumer *c, struct buffer *after,
+                          bool *publishes, bool *read, bool *more,
+                          struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
@@ -86,7 +97,7 @@ static enum status finish(struct consumer *c, struct buffer *after, bool *read,
         return status;
     /* Another process may have skipped a gap. */
     c->replay.incomplete = replay.incomplete;
-    status = sweep(c, after, more, diag);
+    status = sweep(c, after, publishes, more, diag);
     if (status == STATUS_OK && !*more &&
         fingerprint_was_replaced(&c->row.fingerprint))
         status = compaction_expire_tombstones(env->db, env->names, c->name.name,
@@ -134,13 +145,13 @@ static enum status finish_step(struct consumer *c, bool *more,
                                struct diag *diag)
 {
     struct buffer after = BUFFER_EMPTY;
-    bool read = false;
+    bool read = false, publishes = c->replay.publishes;
     enum status status = db_begin(c->env->db, diag);
 
     if (status != STATUS_OK)
         return status;
     buffer_append_text(&after, buffer_text(&c->replay.swept));
-    status = finish(c, &after, &read, more, diag);
+    status = finish(c, &after, &publishes, &read, more, diag);
     if (status == STATUS_OK && read)
         status = db_commit(c->env->db, NULL, diag);
     db_rollback(c->env->db);
@@ -148,6 +159,7 @@ static enum status finish_step(struct consumer *c, bool *more,
     if (status == STATUS_OK) {
         buffer_clear(&c->replay.swept);
         buffer_append_text(&c->replay.swept, buffer_text(&after));
+        c->replay.publishes = publishes && *more;
     }
     buffer_free(&after);
     if (status != STATUS_OK)

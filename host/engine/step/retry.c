@@ -27,7 +27,6 @@
 #include "engine/batch/parked.h"
 #include "engine/batch/transaction.h"
 #include "engine/batch/units.h"
-#include "engine/core/acting_owner.h"
 #include "engine/core/attempt_slot.h"
 #include "engine/core/observe.h"
 #include "engine/recovery/recovery_count.h"
@@ -193,15 +192,13 @@ static bool is_behind(const struct consumer *c, struct text key)
     return false;
 }
 
-/* Fails a row that is damaged, awaits newer scripts or has no attempts left,
+/* Fails a row that is damaged or has no attempts left,
  * without calling a handler. */
 static enum key_hold row_is_not_tried(struct consumer *c, struct retry *attempt)
 {
     const struct undelivered_row *row = attempt->row;
     struct failure recorded;
 
-    if (acting_owner_awaits(c, row->message.type, &recorded))
-        return row_fails(c, attempt, attempt_of(row), &recorded);
     if (!recovery_retry_is_spent(c, row))
         return row_fails(c, attempt, attempt_of(row), row->damage);
     failure_restore(&recorded, row->class, row->reason, row->trace);
@@ -272,10 +269,9 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
                              ? link_previous(c, batch, diag)
                              : STATUS_OK;
 
-    if (status == STATUS_OK)
-        status = missed_mark_rows(c, batch->rows, batch->count, diag);
     if (status != STATUS_OK)
         return status;
+    missed_mark_rows(c, batch->rows, batch->count);
     c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
     for (size_t i = 0; i < batch->count; i++) {
         struct retry *attempt = &batch->attempts[i];
@@ -290,8 +286,7 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
             return status;
         if (!row->has_copy || fails_as_before(batch, i))
             continue;
-        if (row->damage != NULL || recovery_retry_is_spent(c, row) ||
-            acting_owner_awaits(c, row->message.type, &failure)) {
+        if (row->damage != NULL || recovery_retry_is_spent(c, row)) {
             enum key_hold hold;
 
             if (is_behind(c, row->key)) { /* end the batch before this row */

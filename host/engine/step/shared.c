@@ -8,9 +8,9 @@
  * handler error that can be undone causes no rollback: the message uses an
  * attempt, and the group commits.
  *
- * Consumers that run queries can see each other's rows. They form groups of
- * their own, in the order of their steps, so each sees what it would see after
- * the commits of those before it.
+ * Only Moontide's own statements share a transaction. Those of a handler or a
+ * trigger would meet the group's short lock timeout, which a trigger may catch.
+ * They would also get its now(), and hold their rows until its commit.
  *
  * Example: event 101 arrives on PostgreSQL. Three projections and two listeners
  * are at 100, and apply it in two commits instead of five. If an application
@@ -21,6 +21,7 @@
 #include "engine/step/shared.h"
 
 #include "base/memory.h"
+#include "driver/db/traits.h"
 #include "engine/batch/alias.h"
 #include "engine/batch/blocked.h"
 #include "engine/batch/drain.h"
@@ -68,10 +69,8 @@ static bool may_share(const struct shared *shared, struct consumer *c)
 {
     return applier_sharing(&c->applier) != APPLIER_ALONE &&
            (!alias_is_used(c) || leases_hold_all(&c->leases)) &&
-           !drain_is_due(c) && c->sources.count == 1 &&
-           c->acting_owner.count == 0 && !c->acting_owner.single_owner &&
-           is_plain(c) && !retry_turn_comes(c) &&
-           !gap_is_met(c, shared->mark->start) &&
+           !drain_is_due(c) && c->sources.count == 1 && is_plain(c) &&
+           !retry_turn_comes(c) && !gap_is_met(c, shared->mark->start) &&
            clock_monotonic() >= c->live.alone_until;
 }
 
@@ -121,10 +120,49 @@ static bool reaches_mark(const struct shared *shared, struct group_member *m)
 }
 
 /* Listeners and sagas follow the projections, whose rows they may read. */
-static int rank_of(const struct consumer *c)
+static int rank_of(const struct group_member *m)
 {
-    return c->applier.ops->has_effects +
-           (applier_sharing(&c->applier) == APPLIER_SHARES_LAST);
+    const struct applier *applier = &m->consumer->applier;
+
+    return 3 * applier->ops->has_effects +
+           (m->apart ? 2 : applier_sharing(applier) == APPLIER_SHARES_LAST);
+}
+
+static bool has_triggers(const struct consumer *c, const char *table)
+{
+    const struct traits *traits;
+
+    return traits_of(c->env->db, table, &traits, NULL) != STATUS_OK ||
+           traits->reach == TRAITS_ANYTHING;
+}
+
+static bool appends_meet_triggers(const struct consumer *c)
+{
+    for (size_t i = 0; i < names_tables(c->env->names); i++) {
+        enum table_id like;
+        const char *table = names_table(c->env->names, i, &like);
+
+        if (table != NULL &&
+            (like == TABLE_EVENT_STORE || like == TABLE_CAPTURE ||
+             like == TABLE_OUTBOX) &&
+            has_triggers(c, table))
+            return true;
+    }
+    return false;
+}
+
+/* SQLite has neither row locks nor a time of the transaction. */
+static bool stays_apart(const struct consumer *c)
+{
+    const struct applier *applier = &c->applier;
+    const enum applier_sharing sharing = applier_sharing(applier);
+
+    if ((db_abilities(c->env->db) & DB_CAN_MANY_HOSTS) == 0)
+        return false;
+    if (applier->ops->table != NULL)
+        return has_triggers(c, applier->ops->table(applier->self));
+    return sharing == APPLIER_APART ||
+           (sharing == APPLIER_SHARES_LAST && appends_meet_triggers(c));
 }
 
 static void add_member(struct shared *shared, const struct group_member *member)
@@ -132,32 +170,26 @@ static void add_member(struct shared *shared, const struct group_member *member)
     size_t at = shared->count++;
 
     shared->members = mem_grow(shared->members, shared->count, sizeof(*member));
-    for (;
-         at > 0 && !shared->queries &&
-         rank_of(shared->members[at - 1].consumer) > rank_of(member->consumer);
-         at--)
+    for (; at > 0 && rank_of(&shared->members[at - 1]) > rank_of(member); at--)
         shared->members[at] = shared->members[at - 1];
     shared->members[at] = *member;
 }
 
-bool shared_offer(struct shared *shared, struct consumer *c)
+void shared_offer(struct shared *shared, struct consumer *c)
 {
     struct group_member member = {.consumer = c,
                                   .saved_at = c->checkpoints.saved_at};
 
     if (!may_share(shared, c) || !reaches_mark(shared, &member))
-        return false;
+        return;
     /* The consumer must first apply a page in its own transaction. That shows
      * whether its handlers run queries, and whether it has skipped messages. */
     if (member.applies && !c->batch.may_pipeline)
-        return false;
-    if (member.applies &&
-        (applier_sharing(&c->applier) == APPLIER_QUERIES) != shared->queries)
-        return false;
+        return;
     if (!member.applies) {
         checkpoint_cache_pass(c, shared->mark->mark);
-        if (shared->queries || !shared_wants_save(shared, c))
-            return true;
+        if (!shared_wants_save(shared, c))
+            return;
     }
     choose_moves(shared, &member);
     if (member.applies && member.poll.npartitions == 0) {
@@ -167,9 +199,9 @@ bool shared_offer(struct shared *shared, struct consumer *c)
     } else if (member.poll.npartitions == 0) {
         c->live.partly_saved = false;
     } else {
+        member.apart = member.applies && stays_apart(c);
         add_member(shared, &member);
     }
-    return true;
 }
 
 /* --- the transaction ------------------------------------------------------ */
@@ -306,6 +338,7 @@ static struct group next_group(struct group_member *members, size_t count,
         const struct group_member *m = &members[g.count];
 
         if (m->consumer->applier.ops->has_effects != effects ||
+            (g.count > 0 && (m->apart || members->apart)) ||
             (m->applies && waits && writers > 0))
             break;
         writers += m->applies;
@@ -313,7 +346,7 @@ static struct group next_group(struct group_member *members, size_t count,
     }
     /* Waiting for one member's row while holding another's could deadlock an
      * application that locks both. */
-    if (effects && writers == 1)
+    if ((effects || members->apart) && writers == 1)
         g.wait = blocked_wait(writer);
     return g;
 }
@@ -326,9 +359,6 @@ enum status shared_run(struct shared *shared, bool *applied, struct diag *diag)
         struct group g = next_group(shared->members + at, shared->count - at,
                                     shared->mark->mark);
 
-        g.queries = shared->queries;
-        if (g.queries && g.count == 1)
-            break; /* its own step costs less, and precedes those of the rest */
         status = run_group(&g, applied, diag);
         at += g.count;
     }

@@ -8,15 +8,12 @@
 
 #include "engine/step/group.h"
 
-/** The caller sets the first four fields and zeroes the remaining fields. */
+/** The caller sets the first three fields and zeroes the remaining fields. */
 struct shared {
     const struct high_water_mark *mark;
     bool busy;  /* the worker has applied other new messages a moment ago */
     bool quiet; /* no message is new; write the checkpoints that were left
                    behind */
-    /* Takes only the pages of consumers that run queries, and keeps the order
-     * of the offers. Otherwise it takes all other work. */
-    bool queries;
 
     struct group_member *members;
     size_t count;
@@ -28,8 +25,8 @@ bool shared_wants_save(const struct shared *shared, struct consumer *consumer);
 
 /** Makes the consumer a member if it has work that it can share, and reads its
  * page. No commit may be pending. Errors are left for the consumer's own step
- * to report. Returns false if its own step still has to apply the page. */
-bool shared_offer(struct shared *shared, struct consumer *consumer);
+ * to report. */
+void shared_offer(struct shared *shared, struct consumer *consumer);
 
 /** Runs the transactions and frees the members. Sets *applied if it has
  * committed messages. Returns only errors of the connection; after LOST, the

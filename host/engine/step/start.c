@@ -16,7 +16,6 @@
 #include "engine/core/declared.h"
 #include "engine/rows/deadline.h"
 #include "engine/rows/former.h"
-#include "engine/rows/owner.h"
 #include "engine/step/checkpoint_cache.h"
 #include "sql_statements.h"
 #include "store/schema/schema.h"
@@ -103,10 +102,9 @@ static enum status find_saga_history(struct consumer *c, int64_t *end,
  * changed. declared_check handles that. */
 static bool gains_source(const struct consumer *c)
 {
-    return c->declaration.takes_over ||
-           (c->declaration.fingerprint != NULL &&
-            registry_verdict(&c->row, c->declaration.fingerprint) ==
-                FINGERPRINT_CHANGED);
+    return c->declaration.fingerprint != NULL &&
+           registry_verdict(&c->row, c->declaration.fingerprint) ==
+               FINGERPRINT_CHANGED;
 }
 
 /* A new projection had nothing to rename. Older scripts must not run it under
@@ -196,7 +194,9 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
         c->row = before;
         status = check_rename_done(c, diag);
     }
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && known)
+        c->row = before;
+    else if (status == STATUS_OK)
         status = registry_subscribe(env->db, &c->name, c->source,
                                     env->partitions, env->ids,
                                     clock_now(env->clock), &c->row, diag);
@@ -259,6 +259,10 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = subscribe(c, diag);
+    /* Checked after the row is read, so the row is not from a later release. */
+    if ((status == STATUS_OK || status == STATUS_REFUSED) &&
+        declared_is_current(c, diag) != STATUS_OK)
+        status = diag->status;
     if (status == STATUS_OK && c->options.starts_now)
         status = begin_at(c, end, diag);
     revives = c->row.state == CONSUMER_HALTED &&
@@ -266,9 +270,6 @@ static enum status start_once(struct consumer *c, struct diag *diag)
               !c->declaration.keeps_halt;
     if (status == STATUS_OK && revives)
         status = revive(c, diag);
-    if (status == STATUS_OK)
-        status = owner_deploy(env->db, c->row.id, c->declaration.version, false,
-                              diag);
     if (status == STATUS_OK)
         status = declared_check(c, true, &outcome, diag);
     if (status == STATUS_OK && c->options.filter.previous)
@@ -303,7 +304,7 @@ enum status start_consumer(struct consumer *c, struct diag *diag)
     } while (status == STATUS_CONFLICT && clock_monotonic() < end);
     if (status != STATUS_OK)
         return status;
-    c->declaration.takes_over = c->declaration.joins = false;
+    c->declaration.joins = false;
     c->declaration.unchecked |= c->applier.ops->fits != NULL;
     return STATUS_OK;
 }

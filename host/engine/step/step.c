@@ -20,7 +20,6 @@
 #include "engine/batch/blocked.h"
 #include "engine/batch/drain.h"
 #include "engine/batch/pending_commit.h"
-#include "engine/core/acting_owner.h"
 #include "engine/core/declared.h"
 #include "engine/core/observe.h"
 #include "engine/recovery/recovery.h"
@@ -40,7 +39,6 @@
 
 enum status step_check(struct consumer *c, struct diag *diag)
 {
-    c->declaration.unchecked |= acting_owner_is_outdated(c);
     return c->declaration.unchecked ? declared_check_again(c, diag) : STATUS_OK;
 }
 
@@ -197,9 +195,6 @@ static enum status next_page(struct consumer *c,
         upto = c->replay.through;
     if (consumer_is_levelling(c) && c->retries.level_to < upto)
         upto = c->retries.level_to;
-    status = acting_owner_limit(c, &upto, diag);
-    if (status != STATUS_OK)
-        return status;
     recovery_end_passed(c, mark->mark);
     recovering = recovery_take_turn(c, upto);
     if (recovering && c->recovery.one_by_one && c->batch.one_by_one == 0)
@@ -216,10 +211,6 @@ static enum status next_page(struct consumer *c,
         return status;
     if (!found && consumer_is_levelling(c))
         return end_levelling(c, worked, diag);
-    if (!found && c->acting_owner.found) {
-        status = checkpoint_cache_save(c, diag);
-        return status == STATUS_OK ? acting_owner_wait(c, diag) : status;
-    }
     if (!found)
         return handle_idle(c, mark->start, worked, diag);
     if (gap_is_met(c, c->page.start))

@@ -3,11 +3,13 @@
 #include "app/deploy/apply/deploy_tables.h"
 #include "app/moved.h"
 #include "app/rebuild/projection_rename.h"
+#include "app/rebuild/side_by_side.h"
 #include "app/running_hosts.h"
 #include "driver/db/url.h"
 #include "feature/copy/copy_forecast.h"
 #include "feature/copy/copy_rest.h"
 #include "sql_statements.h"
+#include "store/schema/decimal_columns.h"
 #include "store/schema/fill.h"
 #include "store/schema/generated_ddl.h"
 #include "store/schema/schema.h"
@@ -67,28 +69,49 @@ static enum status check_renames(struct application *from, struct diag *diag)
                     former);
 }
 
+/* The source's own connection only reads. */
+static enum status drop_kept_tables(struct application *from, struct diag *diag)
+{
+    const char *rebuilds = from->settings->names.table[TABLE_REBUILDS];
+    struct application writer = *from;
+    int64_t rows = 0;
+    enum status status = count_rows(from->db, rebuilds, &rows, diag);
+
+    if (status != STATUS_OK || rows == 0)
+        return status;
+    status = application_connect(from->settings, false, &writer.db, diag);
+    if (status != STATUS_OK)
+        return status;
+    db_use_catalog(writer.db, from->catalog);
+    status = side_by_side_drop_all_kept(&writer, diag);
+    db_close(writer.db);
+    if (status == STATUS_OK)
+        status = count_rows(from->db, rebuilds, &rows, diag);
+    if (status != STATUS_OK || rows == 0)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "a side-by-side rebuild has not switched yet: run "
+                    "`moontide run --until-idle` on the source first");
+}
+
 static enum status inspect_source(struct copy *c, struct diag *diag)
 {
     enum status status = check_stopped(c, diag);
 
     if (status == STATUS_OK)
         status = check_renames(c->from, diag);
+    if (status == STATUS_OK && !c->dry_run)
+        status = drop_kept_tables(c->from, diag);
     if (status == STATUS_OK)
         status = copy_plan_read(&c->plan, COPY_FROM, c->from->db, diag);
     if (status == STATUS_OK)
         copy_plan_list(&c->plan, c->to);
-    for (size_t i = 0; status == STATUS_OK && i < c->plan.count; i++) {
-        struct copy_item *item = &c->plan.items[i];
+    for (size_t i = 0; status == STATUS_OK && c->dry_run && i < c->plan.count;
+         i++) {
+        struct copy_table *table = &c->plan.items[i].table;
 
-        if (c->dry_run || item->like == TABLE_REBUILDS)
-            status = count_rows(c->from->db, item->table.name[COPY_FROM],
-                                &item->table.sum.rows, diag);
-        if (item->like == TABLE_REBUILDS && item->table.sum.rows > 0)
-            return diag_set(
-                diag, STATUS_REFUSED,
-                "a side-by-side rebuild has not dropped its previous "
-                "table yet: run `moontide rebuild NAME` with --finish or "
-                "--cancel");
+        status = count_rows(c->from->db, table->name[COPY_FROM],
+                            &table->sum.rows, diag);
     }
     return status;
 }
@@ -474,6 +497,10 @@ enum status copy_run(struct copy *c, struct diag *diag)
         status = check_dialect(url, diag);
     if (status == STATUS_OK)
         status = check_other(c->from->settings->database, url, diag);
+    /* The copy would convert the columns, and nobody has accepted that. */
+    if (status == STATUS_OK)
+        status = decimal_columns_check(c->from->db,
+                                       c->from->settings->schema_create, diag);
     if (status == STATUS_OK &&
         (!c->dry_run || !db_url_is_embedded(url) || db_url_file_exists(url)))
         status = application_connect(c->to->settings, c->dry_run, &db, diag);

@@ -185,7 +185,8 @@ void copy_plan_list(struct copy_plan *plan, struct application *to)
         enum table_id like;
         const char *table = names_table(names, i, &like);
 
-        if (like != TABLE_INSTANCES && like != TABLE_MEMBERS)
+        if (like != TABLE_INSTANCES && like != TABLE_MEMBERS &&
+            like != TABLE_WORKERS)
             add(plan, table, like);
     }
 }
@@ -201,9 +202,11 @@ static void pair_columns(struct copy_plan *plan, struct copy_item *item,
         const char *name = from->columns[i].name;
         const struct db_shape_column *other = db_shape_find(to, name);
 
-        if (other == NULL && place_of(plan, COPY_FROM, from->name, name) < 0)
+        if (other == NULL && place_of(plan, COPY_FROM, from->name,
+                                      db_shape_stored(&from->columns[i])) < 0)
             leave(plan, from->name, name);
-        if (other == NULL || place_of(plan, COPY_TO, to->name, name) >= 0)
+        if (other == NULL ||
+            place_of(plan, COPY_TO, to->name, db_shape_stored(other)) >= 0)
             continue;
         t->columns[t->count] = copy_value_column(&from->columns[i], other);
         for (size_t k = 0; k < sizeof(CLEARED) / sizeof(*CLEARED); k++)

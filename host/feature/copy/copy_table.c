@@ -94,7 +94,8 @@ static enum status scan(struct scan *s, struct diag *diag)
         if (s->side == COPY_FROM)
             table->columns[i].rounded = 0;
         buffer_append_string(&text, i == 0 ? "SELECT " : ", ");
-        db_print_name(db, table->columns[i].shape[s->side]->name, &text);
+        db_print_name(db, db_shape_stored(table->columns[i].shape[s->side]),
+                      &text);
     }
     buffer_append_string(&text, " FROM ");
     db_print_name(db, table->name[s->side], &text);
@@ -264,8 +265,9 @@ enum status copy_table_load(struct copy_table *table,
     enum status status;
 
     for (size_t i = 0; i < table->count; i++)
-        columns[i] = (struct db_column){table->columns[i].shape[COPY_TO]->name,
-                                        table->columns[i].type, DB_SET};
+        columns[i] = (struct db_column){
+            db_shape_stored(table->columns[i].shape[COPY_TO]),
+            table->columns[i].type, DB_SET};
     for (size_t i = 0; i < 2; i++)
         l.batches[i].values = mem_alloc(BATCH_ROWS * table->count *
                                         sizeof(*s.values));

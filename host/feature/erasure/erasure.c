@@ -1,5 +1,6 @@
 #include "feature/erasure/erasure.h"
 
+#include "app/rebuild/side_by_side.h"
 #include "app/tagging.h"
 #include "base/memory.h"
 #include "base/system.h"
@@ -498,8 +499,11 @@ static enum status edit(struct run *r, struct diag *diag)
         status = transact(r, record, diag);
     if (status != STATUS_OK)
         return status;
-    if (!r->order->dry_run)
+    if (!r->order->dry_run) {
+        /* The erasure reports each table that this user cannot drop. */
+        (void)!side_by_side_drop_all_kept(app, diag);
         status = erasure_indexes_try(app, diag);
+    }
     if (status == STATUS_OK)
         status = run_turns(r, diag);
     if (status == STATUS_OK && r->awaits)

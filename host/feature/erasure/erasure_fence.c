@@ -94,7 +94,8 @@ static void note_undeclared(struct erasure_work *work, struct text name,
         .place = "read-models",
         .name = name.data,
         .reason = "these scripts do not declare the projection; run the "
-                  "command with its scripts, or unsubscribe it",
+                  "command in an application that deploys it, or unsubscribe "
+                  "it",
     };
     char table[TABLE_NAME_MAX + 1];
     struct diag ignored;

@@ -345,12 +345,15 @@ enum status erasure_work_report_previous(struct erasure_work *work,
     enum status status = shadow_read(&shadow, diag);
 
     if (status == STATUS_OK && shadow.phase != SHADOW_NONE) {
-        erasure_work_remaining(
-            work, "kept-tables",
-            shadow.phase == SHADOW_BUILDING ? shadow.live_table : shadow.table,
-            d->name,
-            "the previous version is kept for a rollback; drop it "
-            "with `moontide rebuild --finish` after the switch");
+        /* A real run would have dropped it. */
+        if (!work->order->dry_run || shadow.phase == SHADOW_BUILDING)
+            erasure_work_remaining(
+                work, "kept-tables",
+                shadow.phase == SHADOW_BUILDING ? shadow.live_table
+                                                : shadow.table,
+                d->name,
+                "the previous version is kept for a rollback; drop it "
+                "with `moontide rebuild --finish` after the switch");
         erasure_work_add_name(work, &work->kept, text_of(shadow.table));
         if (shadow.phase == SHADOW_BUILDING)
             erasure_work_add_name(work, &work->kept,

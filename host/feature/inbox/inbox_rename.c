@@ -101,12 +101,11 @@ enum status inbox_rename_inspect(struct plan *plan, struct diag *diag)
         else if (s.former != NULL)
             plan_add(plan, CHANGE_LIKELY_RENAME, inbox->name,
                      "%s:%d: inbox '%s' would store the messages again that "
-                     "'%s' has read from %s, so a start pauses it; if it "
-                     "continues that work, set renamed_from = \"%s\"; to read "
-                     "the source again, run `moontide inbox resume %s`, or set "
-                     "renamed_from = false before its first start",
+                     "'%s' has read from %s; if it continues that work, set "
+                     "renamed_from = \"%s\"; to read the source again, set "
+                     "renamed_from = false, or run `moontide deploy --accept`",
                      inbox->file, inbox->line, inbox->name, s.former,
-                     inbox->from, s.former, inbox->name);
+                     inbox->from, s.former);
     }
     return status;
 }
@@ -126,9 +125,12 @@ enum status inbox_rename_hold(const struct deployment *deployment,
 
         status = find_former(app, &s, diag);
         if (s.former != NULL && !s.same_group && !s.held)
-            status = inbox_source_pause(
-                &env, s.inbox->stored_as,
-                deployment->accept ? 0 : clock_now(&app->clock), diag);
+            status = inbox_source_pause(&env, s.inbox->stored_as,
+                                        deployment->accepts ==
+                                                RELEASE_ACCEPTS_ALL
+                                            ? 0
+                                            : clock_now(&app->clock),
+                                        diag);
     }
     arena_free(&arena);
     return status;

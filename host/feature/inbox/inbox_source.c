@@ -48,11 +48,14 @@ static enum status write_row(const struct inbox_env *env,
 {
     const struct db_table table = {env->names->table[TABLE_INBOX_SOURCES],
                                    columns, count, DB_HOST};
-    enum status status = db_begin(env->db, diag);
+    const bool joins = db_in_transaction(env->db);
+    enum status status = joins ? STATUS_OK : db_begin(env->db, diag);
 
     if (status == STATUS_OK)
         status = db_queue_bulk(env->db, DB_UPSERT, &table, row, 1, -1, diag);
-    return db_end(env->db, status, diag);
+    if (!joins)
+        return db_end(env->db, status, diag);
+    return status == STATUS_OK ? db_flush(env->db, NULL, diag) : status;
 }
 
 enum status inbox_source_pause(const struct inbox_env *env, const char *inbox,

@@ -31,8 +31,8 @@ enum status inbox_source_check_group(const struct inbox_env *env,
                                      const struct inbox_declaration *inbox,
                                      struct diag *diag) MUST_CHECK;
 
-/** inbox_source_pause and inbox_source_report each run their own transaction. A
- * `paused_at` of 0 resumes the inbox. */
+/** inbox_source_pause and inbox_source_report use the open transaction, or
+ * their own. A `paused_at` of 0 resumes the inbox. */
 enum status inbox_source_pause(const struct inbox_env *env, const char *inbox,
                                int64_t paused_at, struct diag *diag) MUST_CHECK;
 enum status inbox_source_report(const struct inbox_env *env, const char *inbox,

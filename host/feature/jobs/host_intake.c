@@ -17,10 +17,9 @@
 struct host_intake {
     struct host *host;
     bool open;
-    bool may_lack_schedules; /* a failover may have lost their rows */
+    bool aligned; /* see schedules_align */
     int64_t schedules_at;
     int64_t *retry_at; /* per schedule; 0 unless its last step has failed */
-    bool *removed;     /* per schedule: its row was deleted */
     struct diag schedule_error;
     bool serves;
     bool stalled; /* the last step for requests has failed */
@@ -40,7 +39,6 @@ static enum status open_intake(void *self, struct diag *diag)
     intake->open = true;
     intake->retry_at = mem_alloc(
         script_schedules(script)->count * sizeof(int64_t) + 1);
-    intake->removed = mem_alloc(script_schedules(script)->count + 1);
     intake->retry = backoff_make(CLOCK_SECOND, RETRY_MAX_US);
     intake->serves = job_requests_are_served(script);
     return STATUS_OK;
@@ -51,10 +49,8 @@ static void close_intake(void *self, int64_t timeout_us)
     struct host_intake *intake = self;
 
     (void)timeout_us;
-    mem_free(intake->removed);
     mem_free(intake->retry_at);
-    *intake = (struct host_intake){
-        .host = intake->host, .may_lack_schedules = intake->may_lack_schedules};
+    *intake = (struct host_intake){.host = intake->host};
 }
 
 static bool can_continue(enum status status)
@@ -73,13 +69,11 @@ static enum status add_status(enum status status, enum status next,
 }
 
 static enum status step_schedule(struct host_intake *intake, size_t index,
-                                 const char *stored_as, bool *worked,
-                                 struct diag *diag)
+                                 bool *worked, struct diag *diag)
 {
     const struct schedule_declaration
         *s = &script_schedules(intake->host->app->script)->items[index];
-    enum status status = schedules_step(intake->host->app, s, stored_as, worked,
-                                        diag);
+    enum status status = schedules_step(intake->host->app, s, worked, diag);
 
     intake->retry_at[index] = 0;
     if (status == STATUS_OK || backoff_helps(status))
@@ -95,37 +89,24 @@ static enum status step_schedule(struct host_intake *intake, size_t index,
     return STATUS_OK;
 }
 
-/* A row that disappears together with the server was not replicated. Otherwise
- * a later deployment has removed the schedule. */
-static enum status check_row(struct host_intake *intake,
-                             const struct typed_env *env, size_t index,
-                             const struct schedule_rows *rows,
-                             struct diag *diag)
+static enum status read_schedules(struct host_intake *intake,
+                                  const struct typed_env *env,
+                                  struct schedule_rows *rows, struct diag *diag)
 {
     struct application *app = intake->host->app;
-    const struct schedule_declaration *s = &script_schedules(app->script)
-                                                ->items[index];
-    const bool missing = schedule_store_find(rows, s->name) == NULL;
-    bool *removed = &intake->removed[index];
-    struct schedule_row *row;
-    enum status status;
+    enum status status = schedule_store_list(env, rows, diag);
 
-    *removed &= missing;
-    if (!missing || *removed)
-        return STATUS_OK;
-    if (intake->may_lack_schedules)
-        return schedules_register(app, s, diag);
-    /* Behind a pooler, only a write transaction notices another server. */
-    status = schedule_store_lock(env, s->name, false, &row, diag);
-    db_rollback(app->db);
-    *removed = status == STATUS_OK && row == NULL;
-    if (*removed)
-        log_write(
-            &app->log, LOG_WARN, &(struct log_about){.alike = s->name},
-            "schedule '%s' does not fire, because the database no longer has "
-            "it; unless a later deployment has removed it, reload this host",
-            s->name);
-    return status;
+    if (intake->aligned)
+        return status;
+    for (size_t i = 0; status == STATUS_OK && i < rows->count; i++) {
+        const struct schedule_declaration *s = schedules_find(
+            app->script, rows->items[i].name);
+
+        if (s != NULL)
+            status = schedules_align(app, s, &rows->items[i], diag);
+    }
+    intake->aligned = status == STATUS_OK;
+    return intake->aligned ? schedule_store_list(env, rows, diag) : status;
 }
 
 static enum status step_schedules(struct host_intake *intake, bool *worked,
@@ -139,11 +120,8 @@ static enum status step_schedules(struct host_intake *intake, bool *worked,
     int64_t now = 0, began, wait = SCHEDULE_POLL_US;
     bool fired = false;
     struct diag why;
-    enum status status = schedule_store_list(&env, &rows, diag);
+    enum status status = read_schedules(intake, &env, &rows, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
-        status = check_row(intake, &env, i, &rows, diag);
-    intake->may_lack_schedules &= status != STATUS_OK;
     if (status == STATUS_OK)
         status = application_clock(app, &now, diag);
     if (status != STATUS_OK)
@@ -158,9 +136,8 @@ static enum status step_schedules(struct host_intake *intake, bool *worked,
             if (row != NULL && row->next_at > now && row->next_at - now < wait)
                 wait = row->next_at - now;
         } else if (intake->retry_at[i] <= began) {
-            status = add_status(
-                status, step_schedule(intake, i, row->name, &fired, &why), &why,
-                diag);
+            status = add_status(status, step_schedule(intake, i, &fired, &why),
+                                &why, diag);
         }
     }
     intake->schedules_at = fired || status != STATUS_OK ? 0 : began + wait;
@@ -237,7 +214,6 @@ static void notify(void *self, enum host_notice notice)
 {
     struct host_intake *intake = self;
 
-    intake->may_lack_schedules |= notice == HOST_ROWS_LOST;
     if (notice != HOST_WAKES || !intake->open)
         return;
     intake->schedules_at = intake->requests_at = 0;

@@ -4,7 +4,6 @@
 #include "base/memory.h"
 #include "driver/net/http_client.h"
 #include "feature/jobs/job_calls.h"
-#include "feature/jobs/job_claim.h"
 #include "feature/jobs/job_lane.h"
 #include "feature/jobs/job_upkeep.h"
 #include "model/http/caller.h"
@@ -156,8 +155,7 @@ static void close_listeners(void *self, int64_t timeout_us)
     *jobs = (struct host_jobs){.host = host};
 }
 
-static enum status upkeep(struct host_jobs *jobs, int64_t now,
-                          struct diag *diag)
+static enum status upkeep(struct host_jobs *jobs, struct diag *diag)
 {
     struct host *host = jobs->host;
     enum status status = STATUS_OK;
@@ -166,12 +164,8 @@ static enum status upkeep(struct host_jobs *jobs, int64_t now,
         struct deferred *d = &jobs->listeners[i];
 
         d->error.status = STATUS_OK;
-        status = job_claim_supersede(
-            &jobs->env, d->declaration,
-            now + 2 * UPKEEP_US + host->app->settings->lease_duration_us, diag);
-        if (status == STATUS_OK)
-            status = job_upkeep_listener(&jobs->env, d->declaration,
-                                         &jobs->heads, &d->cursor, diag);
+        status = job_upkeep_listener(&jobs->env, d->declaration, &jobs->heads,
+                                     &d->cursor, diag);
     }
     if (backoff_helps(status))
         return status;
@@ -205,6 +199,13 @@ static enum status step_metered(struct host_jobs *jobs, struct deferred *d,
     return status;
 }
 
+/* After the switch, the former release starts no job at all. */
+static bool is_held(const struct host *host, const struct deferred *d)
+{
+    return host->hold.switch_by != 0 ||
+           (host->hold.calls && job_lane_has_called(d->lane));
+}
+
 /* Steps one listener. It claims no job if its priority is less urgent than
  * *urgent, the priority of a listener that is working off its queue. */
 static enum status step_listener(struct host_jobs *jobs, struct deferred *d,
@@ -215,7 +216,7 @@ static enum status step_listener(struct host_jobs *jobs, struct deferred *d,
     int priority = d->declaration->delivery.priority;
     enum status status;
 
-    head.paused |= priority > *urgent;
+    head.paused |= priority > *urgent || is_held(jobs->host, d);
     status = step_metered(jobs, d, polled ? &head : NULL, &own, diag);
     metrics_add(jobs->host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
                 d->declaration->name, "", own.completed);
@@ -278,7 +279,7 @@ static enum status step_heads(struct host_jobs *jobs, bool polled,
     enum status status = job_store_now(&jobs->env, &now, diag);
 
     if (status == STATUS_OK && polled && clock_monotonic() >= jobs->upkeep_at)
-        status = upkeep(jobs, now, diag);
+        status = upkeep(jobs, diag);
     if (status == STATUS_OK)
         status = step_listeners(jobs, now, polled, progress, diag);
     if (job_poll_end_step(&jobs->next_poll))
@@ -288,8 +289,10 @@ static enum status step_heads(struct host_jobs *jobs, bool polled,
     return status;
 }
 
-static bool has_jobs(const struct host_jobs *jobs)
+static bool has_jobs(const void *self)
 {
+    const struct host_jobs *jobs = self;
+
     for (size_t i = 0; i < jobs->count; i++)
         if (job_lane_has_jobs(jobs->listeners[i].lane))
             return true;
@@ -482,7 +485,6 @@ static enum status report(const void *self, struct diag *diag)
 const struct host_task host_jobs_task = {
     .size = sizeof(struct host_jobs),
     .stage = HOST_WORKS,
-    .reload_us = 2 * CLOCK_SECOND,
     .open = open_listeners,
     .step = step,
     .due = next_due,
@@ -492,4 +494,5 @@ const struct host_task host_jobs_task = {
     .notify = notify,
     .stalled = stalled,
     .resume = resume,
+    .has_calls = has_jobs,
 };

@@ -52,6 +52,16 @@ static bool is_obsolete(const struct task *task)
                                   (!task->started && !task->call->open));
 }
 
+/* A job that only waits, for example for the tag index, uses no attempt. */
+static int64_t snooze_of(const struct pass *p, const struct job *job)
+{
+    if (!p->failure.waits || p->failure.snooze_us > 0 || job->gave_up != NULL)
+        return p->failure.snooze_us;
+    return failure_class_is(p->failure.class, FAILURE_CONFIG)
+               ? failure_config_delay(job->attempted_at - job->created_at)
+               : CLOCK_SECOND;
+}
+
 static void fail(const struct pass *p, struct task *task)
 {
     p->step->decided = true;
@@ -59,11 +69,7 @@ static void fail(const struct pass *p, struct task *task)
     /* A call only gives up if a retry could repeat it under another key. */
     task->permanent = p->failure.permanent &&
                       (task->call == NULL || task->journal.unsafe != NULL);
-    /* A job that waits for other scripts or for the tag index uses no attempt.
-     */
-    task->snooze_us = p->failure.waits && task->job.gave_up == NULL
-                          ? CLOCK_SECOND
-                          : p->failure.snooze_us;
+    task->snooze_us = snooze_of(p, &task->job);
     job_error_fail(&task->job, &p->failure, journal_confirmed(&task->journal),
                    p->batch->env->arena);
 }

@@ -39,33 +39,8 @@ static bool is_exclusive(const struct delivery_rule *rule)
     return rule->ordered || rule->concurrency > 0 || rule->key_concurrency > 0;
 }
 
-/* The former name's next start time is an expiry plus these thousand years,
- * which distinguish it from a real start time. */
-#define JOB_SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
-
-bool job_claim_is_superseded(int64_t rate_at, int64_t now)
-{
-    return rate_at > now + JOB_SUPERSEDED_US;
-}
-
-enum status job_claim_supersede(const struct typed_env *env,
-                                const struct declaration *listener,
-                                int64_t until, struct diag *diag)
-{
-    const struct delivery_rule *rule = &listener->delivery;
-    enum status status;
-
-    if (!is_exclusive(rule) || rule->nformer == 0)
-        return STATUS_OK;
-    status = db_begin(env->db, diag);
-    for (size_t i = 0; status == STATUS_OK && i < rule->nformer; i++)
-        status = job_store_set_rate(env, rule->former[i].data,
-                                    until + JOB_SUPERSEDED_US, diag);
-    return db_end(env->db, status, diag);
-}
-
-/* Takes over the jobs under the listener's former names. The limits must also
- * count the jobs that outdated hosts have just emitted. */
+/* Takes over the jobs under the listener's former names, because the limits
+ * must count them too. */
 static enum status adopt_former(const struct typed_env *env,
                                 const struct declaration *listener,
                                 struct diag *diag)
@@ -84,12 +59,6 @@ static void apply_limits(struct job_claim *claim, int64_t running, int64_t now)
 {
     const struct delivery_rule *rule = &claim->listener->delivery;
 
-    if (job_claim_is_superseded(claim->rate_at, now)) {
-        claim->rate_at -= JOB_SUPERSEDED_US;
-        claim->limit = 0;
-        claim->superseded = true;
-        return;
-    }
     if (rule->throttles && claim->rate_at > now + rule->interval_us) {
         claim->limit = 0;
         return;
@@ -251,8 +220,7 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
     }
     if (status == STATUS_OK && d->delivery.saga != NULL)
         status = count_claimed(env, &claim->changed, diag);
-    if (status == STATUS_OK && d->delivery.interval_us > 0 &&
-        !claim->superseded)
+    if (status == STATUS_OK && d->delivery.interval_us > 0)
         status = job_store_set_rate(env, d->name, claim->rate_at, diag);
     if (status == STATUS_OK && claim->chains && only_starts(&claim->changed))
         return db_chain(env->db, diag);

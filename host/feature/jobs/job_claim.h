@@ -7,10 +7,6 @@
 
 #include "model/typed/job_store.h"
 
-/** Whether a listener's stored next start time says that a later deployment has
- * renamed it. Its hosts then claim no jobs. */
-bool job_claim_is_superseded(int64_t rate_at, int64_t now);
-
 struct job_claim {
     const struct declaration *listener;
     int64_t lease_us;
@@ -21,7 +17,6 @@ struct job_claim {
     struct jobs changed; /* the jobs with status running are the claimed ones */
     int64_t rate_at; /* earliest time at which the rate limit allows the next
                         start */
-    bool superseded; /* a host runs the listener under a newer name */
 };
 
 /** Claims the oldest pending jobs that the listener's rules allow. With
@@ -34,12 +29,6 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
 enum status job_claim_failing(const struct typed_env *env,
                               struct job_claim *claim,
                               struct diag *diag) MUST_CHECK;
-
-/** Stops claims under the listener's former names until `until`, if the
- * listener limits its running jobs. */
-enum status job_claim_supersede(const struct typed_env *env,
-                                const struct declaration *listener,
-                                int64_t until, struct diag *diag) MUST_CHECK;
 
 /** Requeues a batch of the scheduled, delayed or running jobs that are due by
  * `until`. */

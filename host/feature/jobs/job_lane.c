@@ -17,6 +17,10 @@
 
 #define WAITING_DEFAULT 10
 
+/* After a call that this host cannot make, other hosts get this head start for
+ * the listener's retries. */
+#define HEAD_START_US CLOCK_SECOND
+
 struct job_lane {
     struct job_lane_options options;
     const struct declaration *declaration;
@@ -32,6 +36,8 @@ struct job_lane {
     struct job_grace grace;
     struct job_throttle throttle;
     bool isolates, expects_calls;
+    bool has_called;
+    int64_t lacks_until; /* the head start applies until then */
     bool failed; /* the last batch did, perhaps because of its chained claim */
     int64_t short_waits_until;
     /* Monotonic time when the last postponed job is due, or 0. */
@@ -128,7 +134,7 @@ static struct job next_row(struct job_lane *lane, const struct task *task,
         job_failing_abandon(&job, now, &lane->arena);
     } else if (task->state == TASK_FAILED && task->snooze_us > 0) {
         job.attempts--;
-        job_set(&job, JOB_DELAYED, now + task->snooze_us);
+        job_set(&job, JOB_DELAYED, failure_due_at(now, task->snooze_us));
     } else if (task->state == TASK_FAILED &&
                (task->permanent || !retry_policy_allows(retry, job.attempts))) {
         job_failing_begin(&job, lane->declaration, now);
@@ -176,6 +182,24 @@ static enum status count_calls(struct job_lane *lane, const struct jobs *rows,
                : status;
 }
 
+static void note_lack(struct job_lane *lane, const struct job *job)
+{
+    if (job->status != JOB_DELAYED)
+        return;
+    if (job->due_at + HEAD_START_US > lane->lacks_until)
+        lane->lacks_until = job->due_at + HEAD_START_US;
+    log_write(
+        lane->options.log, LOG_WARN,
+        &(struct log_about){.consumer = job->listener, .alike = FAILURE_CONFIG},
+        "job %s waits for a host that can make its call: %s",
+        typed_store_id(&lane->arena, &job->id).data, job->error);
+}
+
+static int64_t head_start(const struct job_lane *lane, int64_t now)
+{
+    return now < lane->lacks_until ? HEAD_START_US : 0;
+}
+
 /* Records failures, returns the jobs that did not start to the queue, and
  * renews the leases of the remaining jobs. */
 static enum status store_outcomes(struct job_lane *lane,
@@ -216,6 +240,8 @@ static enum status store_outcomes(struct job_lane *lane,
     lane->throttle.unsaved = false;
     for (size_t i = 0; i < rows.count; i++) {
         lane->tasks[i].job = rows.items[i];
+        if (lane->tasks[i].journal.lacks)
+            note_lack(lane, &rows.items[i]);
         if (lane->tasks[i].state == TASK_LOCKED &&
             lane->tasks[i].resume_at > lane->postponed_until)
             lane->postponed_until = lane->tasks[i].resume_at;
@@ -356,7 +382,8 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
 
     for (size_t i = 0; status == STATUS_OK && i < 3; i++) {
         struct jobs changed = {.count = 0};
-        int64_t until = now;
+        int64_t until = now -
+                        (timed[i] == JOB_DELAYED ? head_start(lane, now) : 0);
 
         if (timed[i] == JOB_RUNNING)
             status = expiry_horizon(lane, head, now, &until, diag);
@@ -424,6 +451,7 @@ static enum status run_claimed(struct job_lane *lane, struct job_poll *poll,
     status = job_batch_run(&batch, lane->tasks, lane->count, diag);
     lane->failed = status != STATUS_OK;
     progress->completed += (int64_t)batch.completed;
+    lane->has_called |= batch.called;
     /* Unreadable keys must not stop the jobs that make no call. */
     if (batch.started > 0 || status != STATUS_OK)
         lane->expects_calls = status == STATUS_OK && batch.called;
@@ -505,6 +533,11 @@ bool job_lane_has_jobs(const struct job_lane *lane)
     return lane->count > 0;
 }
 
+bool job_lane_has_called(const struct job_lane *lane)
+{
+    return lane->has_called;
+}
+
 bool job_lane_awaits_lock(const struct job_lane *lane)
 {
     return lane->postponed_until != 0;
@@ -513,13 +546,14 @@ bool job_lane_awaits_lock(const struct job_lane *lane)
 int64_t job_lane_due(const struct job_lane *lane, const struct job_head *head,
                      int64_t now)
 {
-    const int64_t times[] = {head->due_at[JOB_SCHEDULED],
-                             head->due_at[JOB_FAILING],
-                             head->due_at[JOB_DELAYED],
-                             head->due_at[JOB_RUNNING],
-                             lane->rate_at,
-                             lane->count > 0 ? renewal_of(lane, lane->tasks)
-                                             : 0};
+    const int64_t retry_at = head->due_at[JOB_DELAYED];
+    const int64_t times[] = {
+        head->due_at[JOB_SCHEDULED],
+        head->due_at[JOB_FAILING],
+        retry_at != JOB_NEVER ? retry_at + head_start(lane, now) : 0,
+        head->due_at[JOB_RUNNING],
+        lane->rate_at,
+        lane->count > 0 ? renewal_of(lane, lane->tasks) : 0};
     int64_t due = JOB_NEVER;
 
     for (size_t i = 0; i < sizeof(times) / sizeof(*times); i++)

@@ -47,6 +47,8 @@ enum status job_lane_release(struct job_lane *lane,
 void job_lane_note_outage(struct job_lane *lane);
 
 bool job_lane_has_jobs(const struct job_lane *lane);
+/** Whether any of its jobs has reached ctx:http. */
+bool job_lane_has_called(const struct job_lane *lane);
 /** Whether a job that the lane postponed because of a lock is not due yet. */
 bool job_lane_awaits_lock(const struct job_lane *lane);
 /** The next time after `now` at which a step has work without being notified,

@@ -3,7 +3,6 @@
 #include "base/map.h"
 #include "base/sizes.h"
 #include "feature/jobs/job_calls.h"
-#include "feature/jobs/job_gaps.h"
 #include "feature/jobs/job_past.h"
 #include "feature/jobs/job_throttle.h"
 #include "feature/jobs/job_upkeep.h"
@@ -145,8 +144,8 @@ enum status job_operate_delete(const struct typed_env *env,
     return job_view_each(env, &op->filter, delete_page, op, diag);
 }
 
-/* During a rename, hosts run the listener under two names, so all of its names
- * are paused and resumed together. */
+/* All of a listener's names are paused and resumed together, so that a rollback
+ * of its rename changes neither. */
 enum status job_operate_pause(const struct typed_env *env,
                               struct job_operation *op, bool paused,
                               struct diag *diag)
@@ -425,10 +424,6 @@ enum status job_operate_replay(const struct typed_env *env,
     r.env.arena = &arena;
     while (status == STATUS_OK && more)
         status = replay_page(&r, streams, count, &more, diag);
-    if (writes(op, status) && op->filter.key == NULL &&
-        op->filter.event == NULL)
-        status = job_gaps_fill(env, listener, op->filter.type,
-                               &op->filter.search, diag);
     arena_free(&arena);
     return status;
 }

@@ -1,7 +1,5 @@
 #include "feature/jobs/job_throttle.h"
 
-#include "feature/jobs/job_claim.h"
-
 /* Without Retry-After, the pause starts at one second and doubles at most this
  * many times. */
 #define DOUBLINGS_MAX 6
@@ -57,8 +55,7 @@ int64_t job_throttle_wait(const struct declaration *listener, int64_t rate_at,
                           int64_t now)
 {
     return listener != NULL && listener->delivery.throttles &&
-                   rate_at > now + listener->delivery.interval_us &&
-                   !job_claim_is_superseded(rate_at, now)
+                   rate_at > now + listener->delivery.interval_us
                ? rate_at
                : 0;
 }

@@ -51,9 +51,10 @@ enum status job_types_check(struct application *app, int64_t *checked,
         .env = typed_events_env(app, app->script, NULL),
         .create = app->settings->schema_create,
         .previews = true};
-    enum status status = typed_events_each(&review, typed_events_prepare_type,
-                                           diag);
+    enum status status = typed_events_mark_subscribed(app, app->script, diag);
 
+    if (status == STATUS_OK)
+        status = typed_events_each(&review, typed_events_prepare_type, diag);
     if (status == STATUS_OK)
         status = typed_events_each(&review, check_jobs, diag);
     *checked = review.checked;
@@ -107,8 +108,10 @@ enum status job_types_inspect(struct plan *plan, struct diag *diag)
         .env = typed_events_env(app, plan->script, NULL),
         .create = app->settings->schema_create,
         .previews = true};
-    enum status status = typed_events_check_names(app, plan->script, diag);
+    enum status status = typed_events_mark_subscribed(app, plan->script, diag);
 
+    if (status == STATUS_OK)
+        status = typed_events_check_names(app, plan->script, diag);
     if (status == STATUS_OK)
         status = typed_events_each(&review, typed_events_prepare_type, diag);
     if (status != STATUS_OK || !review.has_types)

@@ -2,7 +2,6 @@
 
 #include "app/status/status_unattended.h"
 #include "app/status/status_word.h"
-#include "feature/jobs/job_claim.h"
 #include "sql_statements.h"
 
 struct check {
@@ -33,8 +32,7 @@ static bool was_due(const struct job_count *count, int64_t since)
 {
     const struct job_head *head = count->head;
 
-    if (head->paused ||
-        (head->rate_at > since && !job_claim_is_superseded(head->rate_at, 0)))
+    if (head->paused || head->rate_at > since)
         return false;
     return (count->oldest_at != 0 && count->oldest_at <= since) ||
            head->due_at[JOB_DELAYED] <= since ||

@@ -1,7 +1,8 @@
 /*
  * Job view -- jobs as an operator sees them. Delayed, held and failing jobs
  * count as pending. Jobs whose listener the scripts lack count as blocked; that
- * is not stored, because another host may have the listener.
+ * is not stored, so that they keep their
+ * due times until it returns.
  */
 #ifndef HOST_FEATURE_JOBS_JOB_VIEW_H
 #define HOST_FEATURE_JOBS_JOB_VIEW_H

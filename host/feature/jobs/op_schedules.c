@@ -108,13 +108,14 @@ static enum status edit_once(void *arg, struct diag *diag)
                                                   &edit->call->arena);
     const struct status_schedule *schedule = edit->result->list.schedules;
     struct schedule_row *row = NULL;
-    enum status status = STATUS_OK;
+    enum status status;
 
-    /* A schedule can be paused before its first deployment. */
-    if (edit->action == PAUSE && schedule->row.definition == NULL)
-        status = schedules_register(app, schedule->declaration, diag);
-    else if (schedule->row.definition == NULL)
+    if (edit->action != PAUSE && schedule->row.definition == NULL)
         return STATUS_OK;
+    status = db_begin(env.db, diag);
+    /* A schedule can be paused before its first deployment. */
+    if (status == STATUS_OK && schedule->row.definition == NULL)
+        status = schedules_register(app, schedule->declaration, diag);
     if (status == STATUS_OK)
         status = schedule_store_lock(&env, schedule->row.name, true, &row,
                                      diag);

@@ -1,7 +1,9 @@
 #include "feature/jobs/plan_jobs.h"
 
 #include "app/typed_events.h"
-#include "feature/jobs/job_gaps.h"
+#include "base/json.h"
+#include "base/shell.h"
+#include "feature/jobs/job_subscribe.h"
 #include "feature/jobs/job_upkeep.h"
 #include "feature/jobs/job_view.h"
 #include "feature/jobs/schedules.h"
@@ -64,53 +66,91 @@ static bool has_listener(const struct event_types *types, const char *name)
     return false;
 }
 
-/* Old hosts create the jobs of their own listeners and of the newest ones. */
-static void warn_of_successor(struct plan *plan, const struct typed_env *env,
-                              const struct job_loss *loss)
+/* Whether the listener newly gets the jobs of this type. */
+static bool gains(const struct job_fates *fates, const struct declaration *d,
+                  const char *type)
 {
-    const struct declaration *d = loss->successor;
-    const char *former = loss->route.listener.name;
-    const bool stays = has_listener(env->types, former);
-
-    plan_add(plan, CHANGE_MOVED, d->name,
-             "%s:%d: deferred listener '%s' replaces '%s' for events of type "
-             "'%s', so both get a job for each event that a host with the "
-             "previous scripts emits; %s",
-             d->file, d->line, d->name, former, loss->route.type,
-             stays ? "if they do the same work, stop those hosts first"
-                   : "if it is the same listener, set renamed_from");
+    for (size_t i = 0; i < fates->count; i++)
+        if (fates->items[i].listener == d &&
+            fates->items[i].stored.release != NULL &&
+            strcmp(fates->items[i].stored.type, type) == 0)
+            return false;
+    return d->delivery.mode == DELIVERY_DEFERRED &&
+           declaration_reads(d, text_of(type));
 }
 
-static void warn_of_gap(void *plan, const char *listener, const char *sentence)
+static void warn_of_removal(struct plan *plan, const struct event_types *types,
+                            const struct job_fates *fates,
+                            const struct job_fate *fate)
 {
-    plan_add(plan, CHANGE_UNHANDLED, listener, "%s", sentence);
-}
+    const struct job_subscription *s = &fate->stored;
+    struct buffer sentence = BUFFER_EMPTY;
 
-static enum status warn_of_routes(struct plan *plan,
-                                  const struct typed_env *env,
-                                  struct diag *diag)
-{
-    struct job_losses losses;
-    enum status status = job_gaps_losses(env, &plan->state, &losses, diag);
+    job_subscribe_describe(fate, &sentence);
+    plan_add(plan, CHANGE_UNHANDLED, s->listener.name,
+             "%s after the deployment", sentence.data);
+    buffer_free(&sentence);
+    for (size_t i = 0; i < types->nlisteners; i++) {
+        const struct declaration *d = &types->listeners[i];
 
-    for (size_t i = 0; status == STATUS_OK && i < losses.count; i++) {
-        const struct job_route *lost = &losses.items[i].route;
-
-        if (losses.items[i].successor != NULL)
-            warn_of_successor(plan, env, &losses.items[i]);
-        if (release_goes_back(
-                &plan->release,
-                release_of_name(&plan->previous, lost->listener.name)))
-            plan_add(
-                plan, CHANGE_UNHANDLED, lost->listener.name,
-                "deferred listener '%s' gets no jobs for events of type '%s' "
-                "after this rollback, and its return will not create them; "
-                "keep the listener in the scripts if it must miss none",
-                lost->listener.name, lost->type);
+        if (gains(fates, d, s->type))
+            plan_add(plan, CHANGE_MOVED, d->name,
+                     "%s:%d: deferred listener '%s' replaces '%s' for events "
+                     "of type '%s'; both get a job for each event, so a "
+                     "rollback repeats the work; %s",
+                     d->file, d->line, d->name, s->listener.name, s->type,
+                     fate->listener != NULL
+                         ? "if it is the same work, unsubscribe the former one"
+                         : "if it is the same listener, set renamed_from");
     }
-    return status == STATUS_OK
-               ? job_gaps_preview(env, &plan->state, warn_of_gap, plan, diag)
-               : status;
+}
+
+static void warn_of_missed(struct plan *plan, const struct job_fate *fate)
+{
+    const char *name = fate->listener->name;
+    struct json_members times = json_members_of(
+        json_first(fate->stored.missed));
+    struct json_value from, to;
+    int64_t since, until;
+
+    while (json_items_next(&times, &from) && json_items_next(&times, &to) &&
+           json_decode_int64(from, &since) && json_decode_int64(to, &until)) {
+        struct buffer words = BUFFER_EMPTY;
+        char first[CLOCK_TEXT_SIZE], last[CLOCK_TEXT_SIZE];
+
+        clock_format(since, first);
+        clock_format(until, last);
+        shell_append_word(&words, text_of(name));
+        buffer_append_string(&words, " --missing --type ");
+        shell_append_word(&words, text_of(fate->stored.type));
+        plan_add(plan, CHANGE_UNHANDLED, name,
+                 "listener '%s' got no jobs while its handler was absent "
+                 "before the upgrade; if the type was recorded, `moontide jobs "
+                 "replay %s --since %s --until %s` creates them after the "
+                 "deployment",
+                 name, words.data, first, last);
+        buffer_free(&words);
+    }
+}
+
+static enum status compare_subscriptions(struct plan *plan,
+                                         const struct typed_env *env,
+                                         struct diag *diag)
+{
+    struct job_fates fates;
+    const enum status status = job_subscribe_compare(
+        env, plan->app->settings->application, &fates, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < fates.count; i++) {
+        const struct job_fate *fate = &fates.items[i];
+
+        if (fate->handled && fate->stored.missed.data != NULL)
+            warn_of_missed(plan, fate);
+        if (!fate->handled && fate->stored.release != NULL &&
+            typed_find(env->types, text_of(fate->stored.type)) != NULL)
+            warn_of_removal(plan, env->types, &fates, fate);
+    }
+    return status;
 }
 
 enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
@@ -137,7 +177,8 @@ enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
             !has_listener(env.types, name))
             status = add_removed(plan, &env, name, diag);
     }
-    return status == STATUS_OK ? warn_of_routes(plan, &env, diag) : status;
+    return status == STATUS_OK ? compare_subscriptions(plan, &env, diag)
+                               : status;
 }
 
 static void add_removed_schedules(struct plan *plan,
@@ -152,10 +193,10 @@ static void add_removed_schedules(struct plan *plan,
         for (size_t i = 0; i < list->count; i++)
             declared |= schedules_row(plan->script, &list->items[i], rows) ==
                         row;
-        if (!declared)
+        if (!declared &&
+            (row->application == NULL || schedules_is_own(plan->app, row)))
             plan_add(plan, CHANGE_SCHEDULE, row->name,
-                     "schedule '%s' is not declared, so these scripts do not "
-                     "fire it",
+                     "schedule '%s' is not declared, so it does not fire",
                      row->name);
     }
 }

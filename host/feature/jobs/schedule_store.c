@@ -3,13 +3,12 @@
 #include "sql_statements.h"
 
 static const struct db_column COLUMNS[] = {
-    {"schedule_name", DB_TEXT, DB_KEY}, {"definition", DB_TEXT, DB_SET},
-    {"former", DB_TEXT, DB_SET},        {"wanted", DB_TEXT, DB_SET},
-    {"timing", DB_TEXT, DB_SET},        {"event_type", DB_TEXT, DB_SET},
-    {"next_at", DB_TIMESTAMP, DB_SET},  {"last_at", DB_TIMESTAMP, DB_SET},
-    {"seen_at", DB_TIMESTAMP, DB_SET},  {"paused_at", DB_TIMESTAMP, DB_SET},
-    {"last_error", DB_TEXT, DB_SET},    {"former_name", DB_TEXT, DB_SET},
-    {"attempts", DB_INT64, DB_SET},
+    {"schedule_name", DB_TEXT, DB_KEY},  {"definition", DB_TEXT, DB_SET},
+    {"application", DB_TEXT, DB_SET},    {"timing", DB_TEXT, DB_SET},
+    {"event_type", DB_TEXT, DB_SET},     {"next_at", DB_TIMESTAMP, DB_SET},
+    {"last_at", DB_TIMESTAMP, DB_SET},   {"seen_at", DB_TIMESTAMP, DB_SET},
+    {"paused_at", DB_TIMESTAMP, DB_SET}, {"last_error", DB_TEXT, DB_SET},
+    {"former_name", DB_TEXT, DB_SET},    {"attempts", DB_INT64, DB_SET},
 };
 
 #define COLUMN_COUNT (sizeof(COLUMNS) / sizeof(COLUMNS[0]))
@@ -34,17 +33,16 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     r->rows.items[r->rows.count++] = (struct schedule_row){
         .name = arena_string(r->arena, db_get_text(row, 0)),
         .definition = arena_string(r->arena, db_get_text(row, 1)),
-        .prior = arena_string(r->arena, db_get_text(row, 2)),
-        .wanted = arena_string(r->arena, db_get_text(row, 3)),
-        .timing = arena_string(r->arena, db_get_text(row, 4)),
-        .type = arena_string(r->arena, db_get_text(row, 5)),
-        .next_at = get_time(row, 6),
-        .last_at = get_time(row, 7),
-        .seen_at = get_time(row, 8),
-        .paused_at = get_time(row, 9),
-        .error = arena_string(r->arena, db_get_text(row, 10)),
-        .former_name = arena_string(r->arena, db_get_text(row, 11)),
-        .attempts = db_get_int64(row, 12),
+        .application = arena_string(r->arena, db_get_text(row, 2)),
+        .timing = arena_string(r->arena, db_get_text(row, 3)),
+        .type = arena_string(r->arena, db_get_text(row, 4)),
+        .next_at = get_time(row, 5),
+        .last_at = get_time(row, 6),
+        .seen_at = get_time(row, 7),
+        .paused_at = get_time(row, 8),
+        .error = arena_string(r->arena, db_get_text(row, 9)),
+        .former_name = arena_string(r->arena, db_get_text(row, 10)),
+        .attempts = db_get_int64(row, 11),
     };
     return STATUS_OK;
 }
@@ -78,14 +76,10 @@ enum status schedule_store_lock(const struct typed_env *env, const char *name,
                                 struct diag *diag)
 {
     struct reading reading = {.arena = env->arena};
-    enum status status = db_begin(env->db, diag);
-
-    if (status == STATUS_OK)
-        status = db_rows_each(
-            env->db,
-            DB_BIND(waits ? SQL_SCHEDULE_LOCK : SQL_SCHEDULE_TAKE,
-                    db_string(name)),
-            take_row, &reading, diag);
+    const enum status status = db_rows_each(
+        env->db,
+        DB_BIND(waits ? SQL_SCHEDULE_LOCK : SQL_SCHEDULE_TAKE, db_string(name)),
+        take_row, &reading, diag);
     *row = status == STATUS_OK ? reading.rows.items : NULL;
     return status;
 }
@@ -100,13 +94,12 @@ enum status schedule_store_write(const struct typed_env *env, enum db_bulk how,
                                  struct diag *diag)
 {
     const struct db_value values[COLUMN_COUNT] = {
-        db_string(row->name),       db_string(row->definition),
-        db_string(row->prior),      db_string(row->wanted),
-        db_string(row->timing),     db_string(row->type),
-        db_timestamp(row->next_at), time_value(row->last_at),
-        db_timestamp(row->seen_at), time_value(row->paused_at),
-        db_string(row->error),      db_string(row->former_name),
-        db_integer(row->attempts),
+        db_string(row->name),        db_string(row->definition),
+        db_string(row->application), db_string(row->timing),
+        db_string(row->type),        db_timestamp(row->next_at),
+        time_value(row->last_at),    db_timestamp(row->seen_at),
+        time_value(row->paused_at),  db_string(row->error),
+        db_string(row->former_name), db_integer(row->attempts),
     };
     struct db_table *table = arena_alloc(env->arena, sizeof(*table));
     struct db_value *kept = arena_alloc(env->arena, sizeof(values));

@@ -10,7 +10,7 @@
 /** The schema script describes the columns. Absent times are 0, and absent
  * strings NULL. */
 struct schedule_row {
-    const char *name, *definition, *prior, *wanted, *timing, *type;
+    const char *name, *definition, *application, *timing, *type;
     int64_t next_at, last_at, seen_at, paused_at;
     const char *error, *former_name;
     int64_t attempts;
@@ -28,8 +28,8 @@ enum status schedule_store_list(const struct typed_env *env,
 struct schedule_row *schedule_store_find(const struct schedule_rows *rows,
                                          const char *name);
 
-/** Begins a transaction and locks the row. *row is NULL if the row is missing
- * or, without `waits`, if another transaction has locked it. */
+/** Locks the row in the caller's transaction. *row is NULL if the row is
+ * missing or, without `waits`, if another transaction has locked it. */
 enum status schedule_store_lock(const struct typed_env *env, const char *name,
                                 bool waits, struct schedule_row **row,
                                 struct diag *diag) MUST_CHECK;

@@ -10,10 +10,7 @@
 #include "model/typed/job_store.h"
 #include "sql_statements.h"
 
-#define PRIOR_MAX 32 /* earlier digests that a row remembers */
-#define LATE_US   (60 * CLOCK_SECOND)
-/* Starts `prior` if an older version took over from the first one listed. */
-#define YIELDED "^"
+#define LATE_US (60 * CLOCK_SECOND)
 
 const struct schedule_declaration *schedules_find(const struct script *script,
                                                   const char *name)
@@ -25,16 +22,12 @@ const struct schedule_declaration *schedules_find(const struct script *script,
     return NULL;
 }
 
-/* --- deploying ------------------------------------------------------------ */
-
-/* One transaction on one schedule. */
+/* The work on one schedule in one transaction. */
 struct change {
     struct application *app;
     const struct script *script;
     const struct schedule_declaration *schedule;
-    const char *stored_as; /* the row's name, which differs during a rename */
-    bool alone;            /* no host runs other scripts */
-    bool claimed;          /* this host has counted an attempt */
+    bool claimed; /* this host has counted an attempt */
     struct arena arena;
     struct typed_env env;
     struct schedule_row *row;
@@ -42,35 +35,16 @@ struct change {
     int64_t db_now; /* the database's own time; for seen_at */
 };
 
-static enum status begin(struct change *c, bool waits, struct diag *diag)
+static enum status lock(struct change *c, const char *name, bool waits,
+                        struct diag *diag)
 {
-    enum status status;
+    enum status status = schedule_store_lock(&c->env, name, waits, &c->row,
+                                             diag);
 
-    c->env = typed_events_env(c->app, c->script, &c->arena);
-    status = schedule_store_lock(&c->env, c->stored_as, waits, &c->row, diag);
     if (status == STATUS_OK)
         status = db_clock(c->env.db, &c->db_now, diag);
     c->now = clock_shift(c->env.clock, c->db_now);
     return status;
-}
-
-static enum status end(struct change *c, enum db_bulk how, enum status status,
-                       struct diag *diag)
-{
-    if (status == STATUS_OK && c->row != NULL &&
-        strcmp(c->row->name, c->stored_as) != 0) {
-        status = schedule_store_write(
-            &c->env, DB_DELETE, &(struct schedule_row){.name = c->stored_as},
-            diag);
-        how = DB_INSERT;
-    }
-    if (status == STATUS_OK && c->row != NULL)
-        status = schedule_store_write(&c->env, how, c->row, diag);
-    status = db_end(c->env.db, status, diag);
-    arena_free(&c->arena);
-    return how == DB_INSERT && status == STATUS_UNIQUE
-               ? diag->status = STATUS_CONFLICT
-               : status;
 }
 
 static enum status next_after(const struct change *c, int64_t after,
@@ -79,46 +53,10 @@ static enum status next_after(const struct change *c, int64_t after,
     return script_schedule_next(c->script, c->schedule, after, next, diag);
 }
 
-static bool has_digest(const char *stored, const struct schedule_declaration *s)
+static bool is_defined_by(const struct schedule_row *row,
+                          const struct schedule_declaration *s)
 {
-    return stored != NULL && s != NULL && strstr(stored, s->digest) != NULL;
-}
-
-/* Whether an older version has taken over from this one. This one returns
- * without waiting, because its hosts may only have been unreachable. */
-static bool has_yielded(const struct schedule_row *row,
-                        const struct schedule_declaration *s)
-{
-    return s != NULL && row->prior[0] == YIELDED[0] &&
-           strncmp(row->prior + 1, s->digest, DIGEST_LEN) == 0;
-}
-
-/* Makes this declaration the schedule's definition. An overdue schedule stays
- * overdue, so a deployment after an outage does not hide the missed times. An
- * older version that takes over also owes the times for which it has waited. */
-static enum status define(struct change *c, bool takes_over, struct diag *diag)
-{
-    struct schedule_row *row = c->row;
-    struct buffer prior = BUFFER_EMPTY;
-    int64_t after = takes_over ? c->now - (c->db_now - row->seen_at) : c->now;
-
-    if (row->next_at <= after)
-        after = row->next_at - 1;
-    buffer_printf(&prior, "%s%s%s%.*s", takes_over ? YIELDED : "",
-                  row->definition, row->prior[0] != '\0' ? " " : "",
-                  PRIOR_MAX * (DIGEST_LEN + 1) - 1, row->prior);
-    row->prior = arena_string(&c->arena, buffer_text(&prior));
-    buffer_free(&prior);
-    if (strcmp(row->name, c->schedule->name) != 0)
-        row->former_name = row->name;
-    row->name = c->schedule->name;
-    row->definition = c->schedule->digest;
-    row->timing = c->schedule->timing;
-    row->type = c->schedule->type;
-    row->wanted = row->error = NULL;
-    row->attempts = 0;
-    return next_after(c, after > row->last_at ? after : row->last_at,
-                      &row->next_at, diag);
+    return strcmp(row->definition, s->digest) == 0;
 }
 
 /* Moves *due to the last due time up to `limit`. It bisects, because an
@@ -166,24 +104,32 @@ static enum status align(struct change *c, struct diag *diag)
     return find_latest(c, stored, &row->next_at, diag);
 }
 
-/* Whether the row has waited a whole lease for a host with its definition. A
- * host whose emit fails writes the row only at each retry. */
-static bool is_abandoned(const struct application *app,
-                         const struct schedule_row *row, int64_t db_now)
+/* --- deploying ------------------------------------------------------------ */
+
+/* An overdue schedule stays overdue, so a deployment after an outage does not
+ * hide the missed times. */
+static enum status define(struct change *c, struct diag *diag)
 {
-    return db_now - row->seen_at >=
-           app->settings->lease_duration_us +
-               (row->error != NULL ? SCHEDULES_RETRY_US : 0);
+    struct schedule_row *row = c->row;
+    const int64_t after = row->next_at <= c->now ? row->next_at - 1 : c->now;
+
+    if (strcmp(row->name, c->schedule->name) != 0)
+        row->former_name = row->name;
+    row->name = c->schedule->name;
+    row->definition = c->schedule->digest;
+    row->timing = c->schedule->timing;
+    row->type = c->schedule->type;
+    row->error = NULL;
+    row->attempts = 0;
+    return next_after(c, after > row->last_at ? after : row->last_at,
+                      &row->next_at, diag);
 }
 
-/* A host with an earlier definition may be a rollback, or may be about to stop.
- * It therefore asks, and takes over only if no host with the current definition
- * clears the request or fires. */
-static void ask_for_turn(struct change *c)
+bool schedules_is_own(const struct application *app,
+                      const struct schedule_row *row)
 {
-    if (!has_digest(c->row->wanted, c->schedule))
-        c->row->seen_at = c->db_now;
-    c->row->wanted = c->schedule->digest;
+    return row->application != NULL &&
+           strcmp(row->application, app->settings->application) == 0;
 }
 
 const struct schedule_row *
@@ -205,116 +151,144 @@ schedules_row(const struct script *script,
 }
 
 static enum status deploy_one(struct change *c,
-                              const struct schedule_rows *rows, bool accept,
+                              const struct schedule_rows *rows,
                               struct diag *diag)
 {
-    const struct schedule_declaration *s = c->schedule, *running;
+    const struct schedule_declaration *s = c->schedule;
     const struct schedule_row *listed = schedules_row(c->script, s, rows);
-    struct schedule_row fresh = {
-        .name = s->name, .definition = "", .prior = "", .next_at = CLOCK_MAX};
+    enum db_bulk how = DB_INSERT;
     enum status status;
 
-    c->stored_as = listed != NULL ? listed->name : s->name;
-    running = schedules_find(c->app->script, c->stored_as);
-    status = begin(c, true, diag);
-    if (status == STATUS_OK && c->row == NULL && listed != NULL)
-        status = diag_set(diag, STATUS_CONFLICT,
-                          "another host has renamed or deleted schedule '%s'",
-                          listed->name);
+    /* The lock would wait for a firing, so an unchanged row is left alone. */
+    if (listed != NULL && is_defined_by(listed, s) &&
+        schedules_is_own(c->app, listed))
+        return STATUS_OK;
+    status = lock(c, listed != NULL ? listed->name : s->name, true, diag);
     if (status != STATUS_OK)
-        return end(c, DB_UPDATE, status, diag);
-    if (c->row == NULL) {
-        c->row = &fresh;
-        fresh.seen_at = c->db_now;
-        status = end(c, DB_INSERT, define(c, false, diag), diag);
-        c->row = NULL;
         return status;
-    }
-    if (has_digest(c->row->definition, s)) {
-        c->row->wanted = NULL;
-        status = align(c, diag);
-    } else if (!accept && has_digest(c->row->prior, s) &&
-               !has_yielded(c->row, s) &&
-               !has_digest(c->row->definition, running)) {
-        ask_for_turn(c);
-        if (c->alone)
-            return end(c, DB_UPDATE, define(c, true, diag), diag);
-        log_write(
-            &c->app->log, LOG_WARN, NULL,
-            "schedule '%s' was changed by newer scripts; this host's version "
-            "applies once no host has run those for lease.duration",
-            s->name);
+    if (c->row == NULL) {
+        c->row = arena_alloc(&c->arena, sizeof(*c->row));
+        *c->row = (struct schedule_row){.name = s->name,
+                                        .definition = "",
+                                        .next_at = CLOCK_MAX,
+                                        .seen_at = c->db_now};
+    } else if (strcmp(c->row->name, s->name) != 0) {
+        status = schedule_store_write(&c->env, DB_DELETE, c->row, diag);
     } else {
-        status = define(c, false, diag);
+        how = DB_UPDATE;
     }
-    return end(c, DB_UPDATE, status, diag);
+    c->row->application = c->app->settings->application;
+    if (status == STATUS_OK && !is_defined_by(c->row, s))
+        status = define(c, diag);
+    return status == STATUS_OK
+               ? schedule_store_write(&c->env, how, c->row, diag)
+               : status;
 }
 
-static enum status deploy_list(struct application *app,
-                               const struct script *script,
-                               const struct schedule_declarations *list,
-                               bool accept, bool alone, struct diag *diag)
+/* A paused schedule keeps its row, so that it is still paused if it returns. */
+static bool is_removed(const struct change *c, const struct schedule_rows *rows,
+                       const struct schedule_row *row)
 {
-    struct arena arena = ARENA_EMPTY;
-    const struct typed_env env = typed_events_env(app, script, &arena);
-    struct schedule_rows rows = {.count = 0};
-    enum status status = list->count > 0
-                             ? schedule_store_list(&env, &rows, diag)
-                             : STATUS_OK;
+    const struct schedule_declarations *list = script_schedules(c->script);
 
-    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
-        status = deploy_one(&(struct change){.app = app,
-                                             .script = script,
-                                             .schedule = &list->items[i],
-                                             .alone = alone},
-                            &rows, accept, diag);
-    arena_free(&arena);
-    return status;
+    for (size_t i = 0; i < list->count; i++)
+        if (schedules_row(c->script, &list->items[i], rows) == row)
+            return false;
+    return schedules_is_own(c->app, row) && row->paused_at == 0;
 }
 
-/* A reload that removes a schedule also stops it on the other hosts. */
-static enum status withdraw(struct change *c, struct diag *diag)
+/* Stores all schedules of the script, or `only` one. */
+static enum status deploy(struct application *app, const struct script *script,
+                          const struct schedule_declaration *only,
+                          struct diag *diag)
 {
+    const struct schedule_declarations *list = script_schedules(script);
+    struct change c = {.app = app, .script = script};
+    struct schedule_rows rows;
     enum status status;
 
-    c->stored_as = c->schedule->name;
-    status = begin(c, true, diag);
-    if (c->row != NULL && !has_digest(c->row->definition, c->schedule))
-        c->row = NULL;
-    return end(c, DB_DELETE, status, diag);
+    c.env = typed_events_env(app, script, &c.arena);
+    status = schedule_store_list(&c.env, &rows, diag);
+    for (size_t i = 0; status == STATUS_OK && i < rows.count; i++)
+        if (only == NULL && is_removed(&c, &rows, &rows.items[i]))
+            status = schedule_store_write(&c.env, DB_DELETE, &rows.items[i],
+                                          diag);
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
+        c.schedule = &list->items[i];
+        if (only == NULL || only == c.schedule)
+            status = deploy_one(&c, &rows, diag);
+    }
+    /* The queued rows live in the arena. */
+    if (status == STATUS_OK)
+        status = db_flush(app->db, NULL, diag);
+    if (status != STATUS_OK)
+        db_rollback(app->db);
+    arena_free(&c.arena);
+    return status == STATUS_UNIQUE ? diag->status = STATUS_CONFLICT : status;
 }
 
 enum status schedules_deploy(struct application *app,
-                             const struct script *script, bool accept,
-                             bool alone, struct diag *diag)
+                             const struct script *script, struct diag *diag)
 {
-    const struct schedule_declarations *old = script_schedules(app->script);
-    enum status status = deploy_list(app, script, script_schedules(script),
-                                     accept, alone, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < old->count; i++)
-        if (schedules_find(script, old->items[i].name) == NULL)
-            status = withdraw(&(struct change){.app = app,
-                                               .script = script,
-                                               .schedule = &old->items[i]},
-                              diag);
-    return status;
+    return deploy(app, script, NULL, diag);
 }
 
 enum status schedules_register(struct application *app,
                                const struct schedule_declaration *schedule,
                                struct diag *diag)
 {
-    enum status status = schedule_event_check(app, app->script, diag);
+    const enum status status = schedule_event_check(app, app->script, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    return deploy_list(app, app->script,
-                       &(struct schedule_declarations){schedule, 1}, false,
-                       false, diag);
+    return status == STATUS_OK ? deploy(app, app->script, schedule, diag)
+                               : status;
 }
 
 /* --- firing --------------------------------------------------------------- */
+
+/* A worker on the former release finds no row, or another definition. */
+static enum status begin(struct change *c, struct diag *diag)
+{
+    enum status status = db_begin(c->app->db, diag);
+
+    c->env = typed_events_env(c->app, c->script, &c->arena);
+    c->row = NULL;
+    if (status == STATUS_OK)
+        status = lock(c, c->schedule->name, c->claimed, diag);
+    if (c->row != NULL && !is_defined_by(c->row, c->schedule))
+        c->row = NULL;
+    return status;
+}
+
+static enum status end(struct change *c, enum status status, struct diag *diag)
+{
+    if (status == STATUS_OK && c->row != NULL) {
+        c->row->seen_at = c->db_now;
+        status = schedule_store_write(&c->env, DB_UPDATE, c->row, diag);
+    }
+    status = db_end(c->env.db, status, diag);
+    arena_free(&c->arena);
+    return status;
+}
+
+enum status schedules_align(struct application *app,
+                            const struct schedule_declaration *schedule,
+                            const struct schedule_row *row, struct diag *diag)
+{
+    struct schedule_row aligned = *row;
+    struct change c = {.app = app,
+                       .script = app->script,
+                       .schedule = schedule,
+                       .row = &aligned};
+    enum status status = is_defined_by(row, schedule) ? align(&c, diag)
+                                                      : STATUS_OK;
+
+    if (status != STATUS_OK || aligned.next_at == row->next_at)
+        return status;
+    status = begin(&c, diag);
+    if (status == STATUS_OK && c.row != NULL)
+        status = align(&c, diag);
+    return end(&c, status, diag);
+}
 
 bool schedules_is_due(const struct application *app,
                       const struct schedule_declaration *schedule,
@@ -323,13 +297,8 @@ bool schedules_is_due(const struct application *app,
     int64_t db_now = row->seen_at;
 
     (void)db_clock_known(app->db, &db_now);
-    if (!has_digest(row->definition, schedule))
-        return row->wanted == NULL || has_yielded(row, schedule) ||
-               is_abandoned(app, row, db_now);
-    if (row->wanted != NULL &&
-        db_now - row->seen_at >= app->settings->lease_duration_us / 4)
-        return true;
-    return row->paused_at == 0 && row->next_at <= now &&
+    return is_defined_by(row, schedule) && row->paused_at == 0 &&
+           row->next_at <= now &&
            (row->attempts == 0 ||
             db_now - row->seen_at >= EMIT_ATTEMPTS_CLAIM_US);
 }
@@ -439,75 +408,49 @@ static void claim(struct change *c)
               c->row->name, c->row->error);
 }
 
-/* One step of a host whose version is not the stored one. */
-static enum status contend(struct change *c, bool *advances, struct diag *diag)
-{
-    const bool returns = has_yielded(c->row, c->schedule);
-
-    *advances = returns || c->row->wanted != NULL;
-    if (*advances)
-        return define(c, !returns, diag);
-    ask_for_turn(c);
-    return STATUS_OK;
-}
-
 static enum status advance(struct change *c, bool *advances, struct diag *diag)
 {
-    enum status status = begin(c, c->claimed, diag);
-    struct schedule_row *row = c->row;
+    enum status status = begin(c, diag);
 
-    if (status != STATUS_OK || row == NULL ||
-        !(c->claimed ? has_digest(row->definition, c->schedule)
-                     : schedules_is_due(c->app, c->schedule, row, c->now))) {
+    if (c->row != NULL && !c->claimed &&
+        !schedules_is_due(c->app, c->schedule, c->row, c->now))
         c->row = NULL;
-        return end(c, DB_UPDATE, status, diag);
-    }
-    if (has_digest(row->definition, c->schedule))
+    if (status == STATUS_OK && c->row != NULL)
         status = align(c, diag);
-    if (status != STATUS_OK)
-        return end(c, DB_UPDATE, status, diag);
-    if (!has_digest(row->definition, c->schedule)) {
-        status = contend(c, advances, diag);
-    } else if (row->paused_at != 0 || row->next_at > c->now) {
-        row->wanted = NULL;
-    } else if (!c->claimed && has_sync_listener(c)) {
+    if (status != STATUS_OK || c->row == NULL || c->row->paused_at != 0 ||
+        c->row->next_at > c->now)
+        return end(c, status, diag);
+    if (!c->claimed && has_sync_listener(c)) {
         claim(c);
     } else {
         *advances = true;
         status = fire(c, diag);
     }
-    row->seen_at = c->db_now;
-    return end(c, DB_UPDATE, status, diag);
+    return end(c, status, diag);
 }
 
-/* Takes back the attempt of a failed step, and stores a lasting error. */
+/* Cancels the attempt of a failed step, and stores a lasting error. */
 static void record_failure(struct change *c, const char *error)
 {
     const struct text message = text_of(error);
     struct diag ignored; /* the caller logs the first error */
-    enum status status = begin(c, c->claimed, &ignored);
+    enum status status = begin(c, &ignored);
 
     if (c->row != NULL && c->claimed && c->row->attempts > 0)
         c->row->attempts--;
-    if (c->row != NULL && has_digest(c->row->definition, c->schedule))
-        c->row->seen_at = c->db_now;
     if (c->row != NULL && error != NULL)
         c->row->error = arena_string(
             &c->arena,
             (struct text){message.data, text_utf8_prefix_chars(
                                             message, FAILURE_REASON_CHARS)});
-    (void)end(c, DB_UPDATE, status, &ignored);
+    (void)end(c, status, &ignored);
 }
 
 enum status schedules_step(struct application *app,
                            const struct schedule_declaration *schedule,
-                           const char *stored_as, bool *worked,
-                           struct diag *diag)
+                           bool *worked, struct diag *diag)
 {
-    struct change c = {.app = app,
-                       .script = app->script,
-                       .schedule = schedule,
-                       .stored_as = stored_as};
+    struct change c = {.app = app, .script = app->script, .schedule = schedule};
     const struct append_event sample = {.type = text_of(schedule->type)};
     bool advances = false;
     size_t bad;

@@ -22,29 +22,38 @@ schedules_row(const struct script *script,
               const struct schedule_declaration *schedule,
               const struct schedule_rows *rows);
 
-/** Stores the schedules of `script`, which replaces app->script in a reload.
- * An earlier version also applies at once with `accept`, or if no host runs
- * other scripts (`alone`). No transaction may be open. */
-enum status schedules_deploy(struct application *app,
-                             const struct script *script, bool accept,
-                             bool alone, struct diag *diag) MUST_CHECK;
+/** Whether a deployment of this application has written the row. */
+bool schedules_is_own(const struct application *app,
+                      const struct schedule_row *row);
 
-/** Stores one schedule of app->script, as the start of a host would. */
+/** Stores the schedules of `script` and deletes the removed ones, in the
+ * caller's transaction. */
+enum status schedules_deploy(struct application *app,
+                             const struct script *script,
+                             struct diag *diag) MUST_CHECK;
+
+/** Stores one schedule of app->script, in the caller's transaction. */
 enum status schedules_register(struct application *app,
                                const struct schedule_declaration *schedule,
                                struct diag *diag) MUST_CHECK;
+
+/** Moves the due time if this host's time zone rules differ from those that
+ * computed it. */
+enum status schedules_align(struct application *app,
+                            const struct schedule_declaration *schedule,
+                            const struct schedule_row *row,
+                            struct diag *diag) MUST_CHECK;
 
 /** Whether schedules_step has work for the row at the time `now`. */
 bool schedules_is_due(const struct application *app,
                       const struct schedule_declaration *schedule,
                       const struct schedule_row *row, int64_t now);
 
-/** Works on the row called `stored_as`, unless another host is doing so. Sets
+/** Fires the schedule if it is due, unless another host is doing so. Sets
  * *worked if it has advanced the schedule. A lasting error is also stored in
  * the row, and leaves the due time unfired. */
 enum status schedules_step(struct application *app,
                            const struct schedule_declaration *schedule,
-                           const char *stored_as, bool *worked,
-                           struct diag *diag) MUST_CHECK;
+                           bool *worked, struct diag *diag) MUST_CHECK;
 
 #endif

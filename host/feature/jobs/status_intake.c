@@ -101,9 +101,8 @@ static void add_schedule_problem(struct status_report *report,
         code = CODE_SCHEDULE_OVERDUE;
         buffer_printf(sentence, "schedule '%s' is overdue by ", row->name);
         status_word_age(sentence, now - row->next_at);
-        buffer_append_string(
-            sentence,
-            ": no host runs its stored version; start or restart a host");
+        buffer_append_string(sentence,
+                             ": no host runs the current release; start one");
     } else {
         return;
     }

@@ -4,9 +4,10 @@
 #include "app/status/status_lock.h"
 #include "app/status/status_word.h"
 #include "app/typed_events.h"
-#include "feature/jobs/job_gaps.h"
+#include "feature/jobs/job_subscribe.h"
 #include "feature/jobs/job_throttle.h"
 #include "feature/jobs/job_unattended.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 
@@ -47,10 +48,72 @@ static void note_wait(struct status_report *report, const struct typed_env *env,
     buffer_free(&sentence);
 }
 
-static void note_gap(void *report, const char *listener, const char *sentence)
+struct lacking {
+    struct status_report *report;
+    const char *listener;
+    enum status_code code;
+};
+
+static enum status take_lacking(void *arg, struct db_rows *row,
+                                struct diag *diag)
 {
-    (void)listener;
-    status_word_say(report, false, CODE_JOBS_GAP, "%s", sentence);
+    const struct lacking *l = arg;
+    const int64_t count = db_get_int64(row, 0);
+    const char *error = arena_string(&l->report->arena, db_get_text(row, 1));
+
+    (void)diag;
+    if (count == 0)
+        return STATUS_OK;
+    status_word_say(l->report, true, l->code,
+                    "listener '%s' has %" PRId64
+                    " job%s that no host could run so far: %s",
+                    l->listener, count, count == 1 ? "" : "s", error);
+    status_word_classify(l->report, l->listener, count, error);
+    return STATUS_OK;
+}
+
+static enum status note_lacking(struct status_report *report, struct db *db,
+                                const char *listener, struct diag *diag)
+{
+    const enum status status = db_rows_each(
+        db,
+        SQL(JOB_LACKING, db_string(listener), db_string(FAILURE_CONFIG ": %")),
+        take_lacking, &(struct lacking){report, listener, CODE_JOBS_CONFIG},
+        diag);
+
+    if (status != STATUS_OK)
+        return status;
+    return db_rows_each(db,
+                        SQL(JOB_LACKING, db_string(listener),
+                            db_string(FAILURE_READ ": %it waits for%")),
+                        take_lacking,
+                        &(struct lacking){report, listener, CODE_JOBS_READ},
+                        diag);
+}
+
+static enum status note_removed(const struct status_reading *reading,
+                                const struct typed_env *env, struct diag *diag)
+{
+    struct buffer sentence = BUFFER_EMPTY;
+    struct job_fates fates = {.count = 0};
+    const enum status status = env->types != NULL && env->types->count > 0
+                                   ? job_subscribe_compare(
+                                         env,
+                                         reading->app->settings->application,
+                                         &fates, diag)
+                                   : STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < fates.count; i++) {
+        const struct job_fate *fate = &fates.items[i];
+
+        if (fate->stored.release != NULL || fate->handled ||
+            typed_find(env->types, text_of(fate->stored.type)) == NULL)
+            continue;
+        job_subscribe_describe(fate, &sentence);
+        status_word_keep(reading->report, false, CODE_JOBS_REMOVED, &sentence);
+    }
+    buffer_free(&sentence);
+    return status;
 }
 
 static enum status read_all(void *self, const struct status_reading *reading,
@@ -83,15 +146,17 @@ static enum status read_all(void *self, const struct status_reading *reading,
         }
         job_unattended_check(reading, &env, &own->counts, count);
         note_wait(report, &env, count);
+        if (status == STATUS_OK && count->pending > 0 &&
+            count->head->due_at[JOB_DELAYED] != JOB_NEVER)
+            status = note_lacking(report, env.db, count->listener, diag);
         add_problem(report, count->listener, count->failed, "failed",
                     "retry or delete");
-        add_problem(report, count->listener, count->blocked, "blocked",
-                    "restore the handler, set renamed_from, or delete");
+        add_problem(
+            report, count->listener, count->blocked, "blocked",
+            "restore the handler, set renamed_from, unsubscribe or delete");
     }
     if (status == STATUS_OK && !own->counts_unread)
-        status = job_gaps_report(&env, &report->state,
-                                 reading->app->settings->recorded_keep_us,
-                                 note_gap, report, diag);
+        status = note_removed(reading, &env, diag);
     (void)status_lock_met(reading, &status, diag);
     status_intake_add(reading, &own->intake);
     return STATUS_OK;

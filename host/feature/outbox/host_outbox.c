@@ -229,8 +229,11 @@ static enum status step(void *self, enum status status, bool *worked,
                                            : 0;
 
     host->app->outbox.staged_routes = 0;
-    for (size_t i = 0; i < count; i++)
+    for (size_t i = 0; i < count; i++) {
         sender_watch(lanes[i].sender);
+        if (lanes[i].relay != NULL)
+            relay_hold(lanes[i].relay, host->hold.calls);
+    }
     notice_activity(own);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         if (!is_staged(&lanes[i], routes))
@@ -288,6 +291,18 @@ static bool is_idle(const void *self)
     return true;
 }
 
+static bool has_calls(const void *self)
+{
+    const struct publishing *publishing = &((const struct host_outbox *)self)
+                                               ->publishing;
+
+    for (size_t i = 0; i < publishing->count; i++)
+        if (publishing->lanes[i].relay != NULL &&
+            relay_is_sending(publishing->lanes[i].relay))
+            return true;
+    return false;
+}
+
 static enum status report(const void *self, struct diag *diag)
 {
     const struct host_outbox *own = self;
@@ -313,7 +328,6 @@ const struct host_task host_outbox_task = {
     .size = sizeof(struct host_outbox),
     .stage = HOST_SENDS,
     .opens_early = true,
-    .reload_us = SENDER_BATCH_US,
     .open = open_lanes,
     .step = step,
     .due = due,
@@ -322,6 +336,7 @@ const struct host_task host_outbox_task = {
     .close = close_lanes,
     .notify = notify,
     .refresh = refresh,
+    .has_calls = has_calls,
 };
 
 /* A relay deletes between two of its batches, and reports its own errors. */

@@ -15,6 +15,7 @@ struct relay {
     struct leases leases;
     bool started; /* a job ran or runs, and its result was not handled yet */
     bool woken;
+    bool held;
     bool stalled; /* `status` shows the source's error */
     /* `poll_us` is the polling interval; the other members are monotonic
      * times. */
@@ -172,6 +173,16 @@ void relay_expect(struct relay *relay)
         relay->rest_until = 0;
 }
 
+void relay_hold(struct relay *relay, bool held)
+{
+    relay->held = held;
+}
+
+bool relay_is_sending(const struct relay *relay)
+{
+    return relay->started && !relay->probing;
+}
+
 void relay_prune_soon(struct relay *relay)
 {
     relay->pruned = false;
@@ -187,6 +198,8 @@ static int64_t poll_delay(const struct relay *relay)
 {
     int64_t at = relay->rest_until;
 
+    if (relay->held)
+        return INT64_MAX;
     if (!relay->woken && !relay->leases.changed)
         at = later(at, relay->poll_at);
     return later(sender_delay(relay->options.sender), at - clock_monotonic());

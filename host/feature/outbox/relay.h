@@ -67,4 +67,9 @@ bool relay_is_idle(const struct relay *relay);
 enum status relay_report(const struct relay *relay,
                          struct diag *diag) MUST_CHECK;
 
+/** A held relay finishes its batch, and starts no other. */
+void relay_hold(struct relay *relay, bool held);
+/** Whether a batch is in flight. The probe of an outage does not count. */
+bool relay_is_sending(const struct relay *relay);
+
 #endif

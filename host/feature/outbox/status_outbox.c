@@ -338,11 +338,13 @@ static void write_metrics(const void *self, const struct status_report *report,
                           const struct script *script, struct exposition *e)
 {
     const struct status_outbox *own = self;
-    const struct publishers *declared = script_publishers(script);
+    const struct publishers *declared = script != NULL
+                                            ? script_publishers(script)
+                                            : NULL;
 
     for (size_t i = 0; i < own->count; i++)
         write_publisher(e, &own->pending[i], report->now_us);
-    for (size_t i = 0; i < declared->count; i++) {
+    for (size_t i = 0; declared != NULL && i < declared->count; i++) {
         const struct outbox_pending idle = {.route = declared->items[i].name};
         bool listed = false;
 

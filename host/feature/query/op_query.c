@@ -259,6 +259,8 @@ static enum status answer(struct op_call *call, struct application *app,
          (status == STATUS_CONFLICT && !db_is_lock_timeout(diag))) &&
         result->count == 0)
         status = query_run(app->db, query, values, limit, result, diag);
+    if (result->replaying && !op_flag(call, "partial_rows"))
+        status = read_progress_refuse_replay(text_of(result->projection), diag);
     outdated = status == STATUS_PERMANENT ? find_outdated(app, query) : NULL;
     if (status == STATUS_OK)
         op_write(call, out);

@@ -83,10 +83,15 @@ static enum status try_query(struct plan *plan,
 enum status plan_queries(struct plan *plan, struct diag *diag)
 {
     const struct query_declarations *all = script_queries(plan->script);
+    const size_t first = plan->count;
     enum status status = STATUS_OK;
 
     for (size_t i = 0;
          status == STATUS_OK && !plan->for_status && i < all->count; i++)
         status = try_query(plan, &all->items[i], diag);
+    /* A refusal would keep no working release. The testing kit also starts
+     * this way, and its database may not support every query. */
+    if (plan->former == NULL)
+        plan_excuse(plan, first);
     return status;
 }

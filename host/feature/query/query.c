@@ -2,12 +2,14 @@
 
 #include "base/clock.h"
 #include "base/sizes.h"
+#include "driver/db/db_queue_query.h"
 #include "driver/db/exact.h"
 #include "feature/query/query_decimal.h"
 #include "feature/query/query_params.h"
 #include "feature/query/query_probe.h"
 #include "feature/query/query_row.h"
 #include "model/field_value.h"
+#include "sql_statements.h"
 
 #include <stdlib.h>
 
@@ -51,8 +53,7 @@ static enum status bind_one(const struct query_declaration *query,
         uuid_format(&value->as.uuid, uuid);
         *value = db_text_value(arena_copy(arena, text_of(uuid)));
     } else if (value->type == DB_DECIMAL && query->lacks_decimals &&
-               query->is_shared && query->stored_scale > 0 &&
-               exact_scan(value->as.text, &digits) &&
+               query->stored_scale > 0 && exact_scan(value->as.text, &digits) &&
                digits.count > EXACT_DIGITS) {
         return diag_set(diag, STATUS_USAGE,
                         "query '%s': '%s' has more than %d digits, which "
@@ -133,6 +134,34 @@ static enum status check_losses(struct db *db,
                : status;
 }
 
+static enum status take_replaying(void *arg, struct db_rows *row,
+                                  struct diag *diag)
+{
+    struct query_result *result = arg;
+
+    (void)diag;
+    result->replaying = true;
+    text_clean(db_get_text(row, 0), result->projection,
+               sizeof(result->projection));
+    return STATUS_OK;
+}
+
+/* It shares the query's snapshot and round trip. */
+static enum status queue_replaying(struct db *db,
+                                   const struct query_declaration *query,
+                                   struct arena *arena,
+                                   struct query_result *result,
+                                   struct diag *diag)
+{
+    struct text *names = arena_alloc(arena, query->nreads * sizeof(*names));
+
+    for (size_t i = 0; i < query->nreads; i++)
+        names[i] = text_of(query->reads[i]);
+    return db_queue_query(db,
+                          SQL(READ_REPLAYING, db_texts(names, query->nreads)),
+                          take_replaying, result, -1, diag);
+}
+
 static enum status run_once(struct db *db,
                             const struct query_declaration *query,
                             struct query_params params, int64_t time_limit_us,
@@ -152,6 +181,8 @@ static enum status run_once(struct db *db,
         status = exact_losses(db, &losses, diag);
     if (status == STATUS_OK)
         status = query_probe_quotes(db, query, diag);
+    if (status == STATUS_OK && result != NULL && query->nreads > 0)
+        status = queue_replaying(db, query, &arena, result, diag);
     adapted.sql.large = result != NULL;
     db_deadline(db, clock_monotonic() + time_limit_us);
     if (status == STATUS_OK)

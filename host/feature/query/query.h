@@ -14,6 +14,8 @@ struct query_arg {
 struct query_result {
     struct buffer rows; /* JSON objects, separated by commas */
     int64_t count;
+    bool replaying; /* `projection` is, so the rows are incomplete */
+    char projection[256];
     bool truncated;
 };
 

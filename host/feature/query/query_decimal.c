@@ -2,7 +2,6 @@
 
 #include "driver/db/exact.h"
 #include "driver/db/shape.h"
-#include "feature/query/query_probe.h"
 #include "feature/query/query_walk.h"
 
 #include <stdlib.h>
@@ -19,44 +18,11 @@ struct table {
 
 struct tables {
     struct db *db;
-    const struct query_declaration *query;
     struct arena *arena;
     struct table *first;
-    bool has_other; /* one that no consumer declares, such as a view */
     enum status status;
     struct diag *diag;
 };
-
-bool query_decimal_is_fraction(const struct declaration_field *field)
-{
-    return (field->type == FIELD_DECIMAL && field->scale > 0) ||
-           query_decimal_any(field->inner, field->ninner);
-}
-
-bool query_decimal_any(const struct declaration_field *fields, size_t count)
-{
-    for (size_t i = 0; i < count; i++)
-        if (query_decimal_is_fraction(&fields[i]))
-            return true;
-    return false;
-}
-
-int query_decimal_scale(const struct query_declaration *query,
-                        const char *table, const char *column)
-{
-    for (size_t k = 0; k < query->nconsumers; k++) {
-        const struct declaration *d = &query->consumers[k];
-
-        if (d->kind != DECLARATION_PROJECTION ||
-            strcasecmp(d->table, table) != 0)
-            continue;
-        for (size_t i = 0; i < d->nfields; i++)
-            if (d->fields[i].type == FIELD_DECIMAL &&
-                strcasecmp(d->fields[i].name, column) == 0)
-                return d->fields[i].scale;
-    }
-    return 0;
-}
 
 static bool declares_decimal(const struct declaration_field *fields,
                              size_t count)
@@ -82,15 +48,6 @@ int query_decimal_units(const struct query_adapted *adapted, size_t column)
 
 /* --- tables --------------------------------------------------------------- */
 
-bool query_decimal_names(const struct query_declaration *query,
-                         const char *name)
-{
-    for (size_t i = 0; i < query->ntables; i++)
-        if (strcasecmp(query->tables[i].name, name) == 0)
-            return true;
-    return false;
-}
-
 /* A type that is none of SQLite's own, or text with a collation. */
 static void type_other(const char *declared, struct query_column *column)
 {
@@ -113,9 +70,7 @@ static void type_other(const char *declared, struct query_column *column)
     }
 }
 
-static struct query_column type_of(const struct query_declaration *query,
-                                   const char *table,
-                                   const struct db_shape_column *stored)
+static struct query_column type_of(const struct db_shape_column *stored)
 {
     struct query_column column = {.name = stored->name, .kind = QUERY_PLAIN};
 
@@ -126,15 +81,10 @@ static struct query_column type_of(const struct query_declaration *query,
         column.form = QUERY_TEXT;
     } else if (stored->kind == DB_KIND_OTHER) {
         type_other(stored->declared, &column);
-    } else if (query->is_shared && query_decimal_names(query, table)) {
-        /* The table keeps its former scale until a deployment has changed it.
-         */
-        column.scale = stored->kind == DB_KIND_DECIMAL ? stored->scale
-                       : stored->kind == DB_KIND_INTEGER
-                           ? query_decimal_scale(query, table, stored->name)
-                           : 0;
-        if (column.scale > 0 || stored->kind == DB_KIND_DECIMAL)
-            column.kind = QUERY_DECIMAL;
+    } else if (stored->kind == DB_KIND_DECIMAL) {
+        column.kind = QUERY_DECIMAL;
+        column.scale = stored->scale;
+        column.units = stored->units;
         if (column.scale > 0)
             column.form = QUERY_UNITS;
     }
@@ -156,8 +106,7 @@ static struct table *describe(struct tables *all, const char *name)
     table->columns = arena_alloc(all->arena,
                                  (table->count + 1) * sizeof(*table->columns));
     for (size_t i = 0; i < table->count; i++)
-        table->columns[i] = type_of(all->query, name, &shape.columns[i]);
-    all->has_other |= !query_decimal_names(all->query, name);
+        table->columns[i] = type_of(&shape.columns[i]);
     return all->first = table;
 }
 
@@ -236,7 +185,7 @@ enum status query_decimal_adapt(struct db *db,
                                 struct query_adapted *adapted,
                                 struct diag *diag)
 {
-    struct tables tables = {db, query, arena, .diag = diag};
+    struct tables tables = {db, arena, .diag = diag};
     struct query_walk walk = {
         .query = query, .table = columns_of, .table_arg = &tables};
     struct query_list result;
@@ -252,6 +201,12 @@ enum status query_decimal_adapt(struct db *db,
         return tables.status;
     if (walk.stop != NULL)
         return refuse(db, &adapted->sql, &walk, values, diag);
+    if (walk.divided != NULL)
+        return diag_set(diag, STATUS_PERMANENT,
+                        "a decimal column has its value, so `/ " TEXT_FORMAT
+                        "` would make it too small; remove the division, or "
+                        "write the divisor without an exponent if you need it",
+                        TEXT_ARGS(walk.divided->text));
     adapted->sql = query_text_write(&walk.editor.text);
     adapted->ncolumns = result.count;
     adapted->units = arena_alloc(arena, (result.count + 1) * sizeof(int));
@@ -259,7 +214,5 @@ enum status query_decimal_adapt(struct db *db,
         adapted->units[i] = result.items[i].form == QUERY_UNITS
                                 ? result.items[i].scale
                                 : 0;
-    return query->is_shared && !tables.has_other
-               ? STATUS_OK
-               : query_probe_units(db, query, adapted, diag);
+    return STATUS_OK;
 }

@@ -14,21 +14,8 @@ struct query_adapted {
     bool has_long_number; /* a literal or an argument has lost digits */
 };
 
-/** Whether the field is a decimal with places, or contains one. */
-bool query_decimal_is_fraction(const struct declaration_field *field);
-bool query_decimal_any(const struct declaration_field *fields, size_t count);
-
-/** The scale of a keyed projection's decimal field. 0 for any other column. */
-int query_decimal_scale(const struct query_declaration *query,
-                        const char *table, const char *column);
-
-/** Whether the query names that table, and a consumer declares it. */
-bool query_decimal_names(const struct query_declaration *query,
-                         const char *name);
-
 /** Rewrites adapted->sql in `arena` if the query has decimals, and converts the
- * values of its places. Returns the statuses of db_query and query_probe_units.
- */
+ * values of its places. Returns the statuses of db_query. */
 enum status query_decimal_adapt(struct db *db,
                                 const struct query_declaration *query,
                                 struct db_value *values, struct arena *arena,

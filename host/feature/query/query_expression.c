@@ -106,6 +106,8 @@ static struct query_value parse_column(struct query_walk *w)
         value.role = found->role == QUERY_COLUMN ? QUERY_COLUMN
                                                  : QUERY_COMPUTED;
         value.quotients = NULL;
+        query_value_read_units(&w->editor, &value,
+                               &w->editor.text.tokens[w->at - 1]);
     }
     value.name = name;
     return value;
@@ -413,14 +415,27 @@ static const char *const operators[] = {
     [POSTFIX] = "collate",
 };
 
+/* Such a text once had to divide the units, and would now be silently wrong. */
+static void note_division(struct query_walk *w, const struct query_value *left)
+{
+    if (!w->editor.is_shared && left->form == QUERY_UNITS &&
+        query_walk_sees(w, 0, "/") &&
+        query_walk_sees(w, 1,
+                        query_text_print(&w->editor.text, "1e%d", left->scale)))
+        w->divided = &w->editor.text.tokens[w->at + 1];
+}
+
 static struct query_value parse_chain(struct query_walk *w, enum level level,
                                       struct query_value left)
 {
     struct query_list operands = {0};
 
     query_walk_append(w, &operands, left);
-    while (query_walk_takes(w, operators[level]))
+    note_division(w, &left);
+    while (query_walk_takes(w, operators[level])) {
         query_walk_append(w, &operands, parse(w, level + 1));
+        note_division(w, &operands.items[operands.count - 1]);
+    }
     return w->stop == NULL
                ? query_exact_chain(&w->editor, operands.items, operands.count)
                : left;

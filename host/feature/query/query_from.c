@@ -57,8 +57,10 @@ void query_from_star(struct query_walk *w, const char *table,
         const struct query_from *t = &w->scope->tables[k];
 
         for (size_t i = 0; is_called(t, table) && i < t->columns.count; i++) {
-            const struct query_value *column = &t->columns.items[i];
-            const char *name = query_text_quote(text, text_of(column->name));
+            struct query_value column = t->columns.items[i];
+            const char *name = query_text_quote(
+                text,
+                text_of(column.units != NULL ? column.units : column.name));
 
             if (table == NULL && t->sharing[i] == HIDDEN)
                 continue;
@@ -66,8 +68,12 @@ void query_from_star(struct query_walk *w, const char *table,
                 name = query_text_print(
                     text, "%s.%s", query_text_quote(text, text_of(t->name)),
                     name);
-            query_walk_append(w, list,
-                              query_value_detach(&w->editor, *column, name));
+            column = query_value_detach(&w->editor, column, name);
+            /* As an edit, because the star itself has both columns. */
+            if (column.units != NULL)
+                column.first->instead = name;
+            column.units = NULL;
+            query_walk_append(w, list, column);
         }
     }
 }
@@ -78,6 +84,7 @@ static struct query_value value_of(struct query_walk *w,
                                    struct query_column *column)
 {
     struct query_value value = {.name = column->name,
+                                .units = column->units,
                                 .kind = column->kind,
                                 .form = column->form,
                                 .role = QUERY_COLUMN,
@@ -204,11 +211,20 @@ static void parse_table(struct query_walk *w)
 
 /* --- joins ---------------------------------------------------------------- */
 
+/* Gives the units their fields' names, in the subquery of write_table. */
+static void rename_units(struct query_walk *w, const struct query_from *table)
+{
+    for (size_t i = 0; i < table->columns.count; i++)
+        query_value_read_units(&w->editor, &table->columns.items[i],
+                               table->columns.items[i].first);
+}
+
 /* Joins a column of the tables from `right` on with one of the earlier ones. */
 static void share(struct query_walk *w, size_t left, size_t right,
                   const char *name)
 {
     struct query_value *pair[2] = {NULL, NULL};
+    const struct query_from *tables[2] = {NULL, NULL};
     enum sharing *sharing[2] = {NULL, NULL};
 
     for (size_t k = left; k < w->scope->ntables; k++) {
@@ -217,6 +233,7 @@ static void share(struct query_walk *w, size_t left, size_t right,
 
         if (i < t->columns.count && pair[side] == NULL) {
             pair[side] = &t->columns.items[i];
+            tables[side] = t;
             sharing[side] = &t->sharing[i];
         }
     }
@@ -225,6 +242,8 @@ static void share(struct query_walk *w, size_t left, size_t right,
     *sharing[0] = SHARED;
     *sharing[1] = HIDDEN;
     if (pair[0]->kind == QUERY_DECIMAL || pair[1]->kind == QUERY_DECIMAL) {
+        rename_units(w, tables[0]);
+        rename_units(w, tables[1]);
         query_value_use(pair[pair[0]->kind == QUERY_DECIMAL]->texts,
                         pair[0]->kind != pair[1]->kind ? QUERY_MEETS_DECIMAL
                                                        : 0);

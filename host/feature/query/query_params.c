@@ -18,7 +18,7 @@ static bool neutralize(const struct query_text *text, size_t at,
 
     if ((value->type != DB_NULL &&
          (value->type != DB_INT64 || value->as.integer >= 0)) ||
-        query_text_is(text, at + 1, QUERY_TEXT_OPERATORS))
+        query_text_is(text, at + 1, "+ - * / %"))
         return false;
     if (query_text_is(text, at - 1, "offset") ||
         (after_limit && query_text_is(text, at + 1, ",")))

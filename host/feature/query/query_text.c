@@ -33,16 +33,6 @@ static bool is_quoted(struct text token)
     return token.len >= 2 && strchr("'\"`[", *token.data) != NULL;
 }
 
-bool query_text_names(const struct query_text *text, size_t at,
-                      const char *name)
-{
-    struct text token = text->tokens[at].text;
-
-    if (is_quoted(token))
-        token = (struct text){token.data + 1, token.len - 2};
-    return same(token, name, strlen(name));
-}
-
 bool query_text_is_name(const struct query_text *text, size_t at)
 {
     const struct text token = text->tokens[at].text;
@@ -163,47 +153,6 @@ struct db_sql query_text_write(const struct query_text *text)
                        DB_SCRIPT_READ);
 }
 
-/* Skips a group, a literal, a column or a call. */
-static size_t skip_primary(const struct query_text *text, size_t at)
-{
-    if (query_text_is(text, at, "( case"))
-        return text->tokens[at].end;
-    for (at++; query_text_is(text, at, ".");)
-        at = text->tokens[at + 1].end;
-    if (!query_text_is(text, at, "("))
-        return at;
-    at = text->tokens[at].end;
-    while (
-        query_text_is(text, at, "filter over") &&
-        (query_text_is(text, at + 1, "(") || query_text_is_name(text, at + 1)))
-        at = text->tokens[at + 1].end;
-    return at;
-}
-
-size_t query_text_operand(const struct query_text *text, size_t at)
-{
-    for (size_t end = at;; end++) {
-        while (query_text_is(text, end, "+ - ~"))
-            end++;
-        if (!is_value(text, end) && !query_text_is(text, end, "( case"))
-            return at;
-        end = skip_primary(text, end);
-        if (!query_text_is(text, end, "|| -> ->> collate"))
-            return end;
-    }
-}
-
-size_t query_text_chain(const struct query_text *text, size_t at,
-                        const char *operators)
-{
-    size_t end = query_text_operand(text, at);
-
-    while (end > at && query_text_is(text, end, operators) &&
-           query_text_operand(text, end + 1) > end + 1)
-        end = query_text_operand(text, end + 1);
-    return end;
-}
-
 const char *query_text_name(const struct query_text *text, size_t at)
 {
     const struct text token = text->tokens[at].text;
@@ -279,10 +228,4 @@ void query_text_undo(struct query_text *text)
         t->before = t->instead = t->after = NULL;
         t->is_spelled = false;
     }
-}
-
-void query_text_drop(struct query_text *text, size_t from, size_t to)
-{
-    for (; from < to; from++)
-        text->tokens[from].instead = " ";
 }

@@ -28,20 +28,8 @@ struct db_sql query_text_write(const struct query_text *text);
 /** Whether the token is one of `words`, which are separated by spaces. Ignores
  * case. False for any index that is out of range. */
 bool query_text_is(const struct query_text *text, size_t at, const char *words);
-/** Whether the token is that name or string, with any quotes, in any case. */
-bool query_text_names(const struct query_text *text, size_t at,
-                      const char *name);
 /** Whether the token is a name, and no keyword or literal. */
 bool query_text_is_name(const struct query_text *text, size_t at);
-
-#define QUERY_TEXT_OPERATORS "+ - * / %"
-
-/** The index after the operand of QUERY_TEXT_OPERATORS that starts at `at`, or
- * `at` if none starts there. */
-size_t query_text_operand(const struct query_text *text, size_t at);
-/** The same for a series of operands with `operators` between them. */
-size_t query_text_chain(const struct query_text *text, size_t at,
-                        const char *operators);
 
 /** The token without its quotes. */
 const char *query_text_name(const struct query_text *text, size_t at);
@@ -63,7 +51,6 @@ void query_text_wrap(struct query_text *text, struct query_token *first,
 /** Replaces the tokens and their edits. */
 void query_text_replace(struct query_token *first, struct query_token *last,
                         const char *instead);
-void query_text_drop(struct query_text *text, size_t from, size_t to);
 /** Removes all edits. */
 void query_text_undo(struct query_text *text);
 

@@ -67,6 +67,14 @@ struct query_value query_value_detach(struct query_editor *editor,
     return value;
 }
 
+void query_value_read_units(struct query_editor *editor,
+                            struct query_value *value, struct query_token *name)
+{
+    if (value->units != NULL)
+        name->instead = query_text_quote(&editor->text, text_of(value->units));
+    value->units = NULL;
+}
+
 void query_value_wrap(struct query_editor *editor, struct query_value *value,
                       const char *before, const char *after)
 {

@@ -52,8 +52,9 @@ struct query_value {
     enum query_kind kind;
     enum query_form form;
     enum query_role role;
-    int scale;        /* the most places of a decimal */
-    const char *name; /* of a result column, or NULL */
+    int scale;         /* the most places of a decimal */
+    const char *name;  /* of a result column, or NULL */
+    const char *units; /* of a table's column: the name to read instead */
     struct query_origin *origin;
     struct query_origin *texts; /* the text columns that it may equal */
     /* The divisions of decimals that alone give it a fraction. */
@@ -88,6 +89,10 @@ const char *query_value_site(struct query_editor *editor,
 struct query_value query_value_detach(struct query_editor *editor,
                                       struct query_value value,
                                       const char *text);
+/** Makes `name`, a token that names the value's column, name its units. */
+void query_value_read_units(struct query_editor *editor,
+                            struct query_value *value,
+                            struct query_token *name);
 void query_value_wrap(struct query_editor *editor, struct query_value *value,
                       const char *before, const char *after);
 

@@ -16,6 +16,7 @@
 /** A stored column. */
 struct query_column {
     const char *name;
+    const char *units; /* see db_shape_column */
     enum query_kind kind;
     enum query_form form; /* QUERY_TEXT: only if it is used as an amount */
     int scale;
@@ -45,6 +46,8 @@ struct query_walk {
     struct query_cte *ctes;
     bool has_long_number;           /* of more than EXACT_DIGITS digits */
     const struct query_token *stop; /* the first that was not understood */
+    /* The divisor of `price / 1e2` in a text for SQLite alone, or NULL. */
+    const struct query_token *divided;
 };
 
 /** Edits the statement, and returns its columns. Sets `stop` if it fails. */

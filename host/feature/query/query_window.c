@@ -40,7 +40,7 @@ static void scale_offset(struct query_walk *w, size_t from,
     struct query_value offset = query_walk_since(w, from, *key);
 
     if (key->kind != QUERY_DECIMAL || key->scale > EXACT_SCALE_MAX ||
-        !w->editor.is_shared) {
+        (!w->editor.is_shared && key->form != QUERY_UNITS)) {
         if (key->form == QUERY_TEXT)
             query_value_number(&w->editor, key);
         return;

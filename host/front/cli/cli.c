@@ -2,6 +2,7 @@
 
 #include "app/application.h"
 #include "front/cli/parse.h"
+#include "front/cli/scripts.h"
 #include "front/features.h"
 #include "run/worker/worker.h"
 
@@ -91,11 +92,19 @@ enum status cli_inherit_settings(struct cli *cli, struct diag *diag)
 enum status cli_open(struct cli *cli, unsigned needs, struct application *app,
                      struct diag *diag)
 {
+    const unsigned scripts = APPLICATION_SCRIPTS | APPLICATION_EVENT_TYPES |
+                             CLI_OPTIONAL_SCRIPTS;
+    const unsigned database = APPLICATION_DATABASE | APPLICATION_ROWS |
+                              APPLICATION_READ_ONLY;
     const struct settings *settings;
     enum status status = cli_settings(cli, &settings, diag);
 
     if (status != STATUS_OK)
         return status;
+    if ((needs & scripts) != 0 && (needs & database) != 0 &&
+        (needs & CLI_LOCAL_SCRIPTS) == 0 &&
+        (cli->subcommand->flags & CLI_LOCAL_FILES) == 0)
+        return scripts_open(cli, needs, app, diag);
     return application_open(settings, needs, app, diag);
 }
 

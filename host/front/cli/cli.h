@@ -13,6 +13,7 @@
 
 #include "app/config/settings.h"
 #include "base/buffer.h"
+#include "base/digest.h"
 #include "base/status.h"
 
 #include <signal.h>
@@ -40,6 +41,8 @@ enum cli_subcommand_flags {
     CLI_PASS_THROUGH = 1 << 1, /* all later arguments are positional */
     CLI_PATHS = 1 << 2,        /* positional arguments are paths, any bytes */
     CLI_ANY_WORD = 1 << 3,     /* `words` only complete; others are allowed */
+    CLI_DIGESTS = 1 << 4,      /* an argument may begin with a dash */
+    CLI_LOCAL_FILES = 1 << 5,  /* never uses the current release */
 };
 
 #define CLI_MANY (-1) /* any number of positional arguments */
@@ -67,6 +70,26 @@ extern const struct cli_option cli_global_options[];
 
 struct cli_given; /* a parsed option; see front/cli/parse.h */
 
+/** The local files that a subcommand deploys, if they are not current. */
+enum cli_deploys {
+    CLI_DEPLOYS_NOTHING,
+    CLI_DEPLOYS_NEW,      /* those that a start would deploy */
+    CLI_DEPLOYS_RESTORED, /* also earlier ones, unless a rollback has chosen */
+    CLI_DEPLOYS_ANY,
+};
+
+/** The subcommand may set the members before `files`; cli_open sets the rest.
+ */
+struct cli_scripts {
+    enum cli_deploys deploys;
+    const char *rebuilds;       /* see struct remedy */
+    char files[DIGEST_LEN + 1]; /* empty if they are missing or do not load */
+    struct diag error;          /* why app->script is NULL */
+    bool due;                   /* app->script has yet to be deployed */
+    bool has_hosts;             /* valid with `due` */
+    bool noted;                 /* a difference was reported */
+};
+
 struct cli {
     const struct cli_subcommand *subcommand;
     FILE *out; /* results */
@@ -88,6 +111,7 @@ struct cli {
     /* At exit, the process waits for the log queue to drain, unless this flag
      * becomes set. May be NULL. */
     const volatile sig_atomic_t *keep_log_until;
+    struct cli_scripts scripts;
     /* private; use the functions below */
     struct cli_given *given;
     size_t ngiven;
@@ -114,9 +138,14 @@ enum status cli_settings(struct cli *cli, const struct settings **settings,
                          struct diag *diag) MUST_CHECK;
 /** Loads cli->settings in a child of the supervisor. */
 enum status cli_inherit_settings(struct cli *cli, struct diag *diag) MUST_CHECK;
+/* Among the application_need bits. */
+#define CLI_OPTIONAL_SCRIPTS (1U << 16) /* they may fail to load */
+#define CLI_LOCAL_SCRIPTS    (1U << 17) /* as CLI_LOCAL_FILES, for one action */
+
 /**
- * Loads the settings and calls application_open with the application_need bits.
- * On OK, the caller must call application_close.
+ * Loads the settings and opens the application with the application_need bits.
+ * With a database, front/cli/scripts.h chooses the scripts. On OK, the caller
+ * must call application_close.
  */
 enum status cli_open(struct cli *cli, unsigned needs, struct application *app,
                      struct diag *diag) MUST_CHECK;
@@ -176,6 +205,9 @@ enum status cli_worker(struct cli *cli, struct diag *diag);
 enum status cli_http(struct cli *cli, struct diag *diag);
 enum status cli_load(struct cli *cli, struct diag *diag);
 enum status cli_reload(struct cli *cli, struct diag *diag);
+enum status cli_deploy(struct cli *cli, struct diag *diag);
+enum status cli_rollback(struct cli *cli, struct diag *diag);
+enum status cli_releases(struct cli *cli, struct diag *diag);
 enum status cli_discard_missed(struct cli *cli, struct diag *diag);
 enum status cli_seek(struct cli *cli, struct diag *diag);
 enum status cli_unsubscribe(struct cli *cli, struct diag *diag);

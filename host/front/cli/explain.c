@@ -146,8 +146,7 @@ static void print_explanation(const struct cli *cli, const struct code *code)
     fputs("  ", cli->out);
     help_wrap(cli->out, code->summary, 2, 2);
     if (code->start != NULL)
-        fprintf(cli->out, "  Verdicts: `%s` at a start, `%s` at a reload.\n",
-                code->start, code->reload);
+        fprintf(cli->out, "  Verdict: `%s`.\n", code->start);
     print_section(cli, "Cause", code->cause);
     print_section(cli, "Risk", code->risk);
     print_section(cli, "Remedy", code->remedy);

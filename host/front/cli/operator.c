@@ -1,5 +1,6 @@
 #include "front/cli/operator.h"
 
+#include "front/cli/deploying.h"
 #include "front/cli/output.h"
 #include "front/cli/printer.h"
 #include "front/cli/progress.h"
@@ -256,6 +257,33 @@ static void show_part(void *arg, int64_t done, int64_t total)
         progress_show(shown, done);
 }
 
+struct running {
+    struct cli *cli;
+    struct op_call *call;
+    struct application *app;
+};
+
+static enum status run_call(void *arg, struct diag *diag)
+{
+    const struct running *running = arg;
+    struct progress shown;
+    struct op_context context = {.app = running->app,
+                                 .progress = show_progress,
+                                 .part = show_part,
+                                 .arg = &shown};
+    enum status status;
+
+    if (running->cli->scripts.error.status != STATUS_OK &&
+        running->app->script == NULL)
+        context.script_error = running->cli->scripts.error.message;
+    if ((running->call->op->needs & OP_STOPPABLE) != 0)
+        context.stop = stop_on_signals();
+    progress_start(&shown, running->cli, "messages");
+    status = op_run(running->call, &context, diag);
+    progress_end(&shown);
+    return status;
+}
+
 enum status operator_call(struct cli *cli, struct op_call *call,
                           operator_print_fn print, struct diag *diag)
 {
@@ -263,28 +291,21 @@ enum status operator_call(struct cli *cli, struct op_call *call,
     unsigned opens = (needs & OP_WRITES) != 0 ? APPLICATION_ROWS
                                               : APPLICATION_READ_ONLY;
     struct application app;
-    struct progress shown;
-    struct op_context context = {.app = &app,
-                                 .progress = show_progress,
-                                 .part = show_part,
-                                 .arg = &shown};
-    struct diag broken;
+    struct running running = {cli, call, &app};
     enum status status;
 
     if ((needs & OP_SCRIPTS) != 0)
         opens |= APPLICATION_SCRIPTS;
+    else if ((needs & OP_DECLARATIONS) != 0)
+        opens |= CLI_OPTIONAL_SCRIPTS;
+    if ((needs & OP_NEXT_SCRIPTS) != 0)
+        opens |= CLI_LOCAL_SCRIPTS;
     status = cli_open(cli, opens, &app, diag);
     if (status != STATUS_OK)
         return status;
-    /* an operator can act although a script is broken */
-    if (app.script == NULL && (needs & OP_DECLARATIONS) != 0 &&
-        application_script(&app, TEXT_NONE, &app.script, &broken) != STATUS_OK)
-        context.script_error = broken.message;
-    if ((needs & OP_STOPPABLE) != 0)
-        context.stop = stop_on_signals();
-    progress_start(&shown, cli, "messages");
-    status = op_run(call, &context, diag);
-    progress_end(&shown);
+    status = cli->scripts.due
+                 ? deploying_with(cli, &app, run_call, &running, diag)
+                 : run_call(&running, diag);
     if (status == STATUS_OK && call->differs)
         cli->exit_code = 2;
     if (status == STATUS_OK && call->refused)

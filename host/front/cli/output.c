@@ -152,6 +152,26 @@ void output_table_free(struct output_table *table)
     *table = (struct output_table){.ncolumns = 0};
 }
 
+void output_lines(FILE *out, struct text text)
+{
+    struct buffer safe = BUFFER_EMPTY;
+    size_t from = 0;
+
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.data[i] != '\n' && text.data[i] != '\t')
+            continue;
+        output_safe(&safe, (struct text){text.data + from, i - from});
+        buffer_append_char(&safe, text.data[i]);
+        from = i + 1;
+    }
+    if (text.len > 0 && text.data[text.len - 1] != '\n') {
+        output_safe(&safe, (struct text){text.data + from, text.len - from});
+        buffer_append_char(&safe, '\n');
+    }
+    fwrite(buffer_text(&safe).data, 1, safe.len, out);
+    buffer_free(&safe);
+}
+
 void output_value(struct buffer *out, struct text json)
 {
     size_t len = text_utf8_prefix_chars(json, VALUE_CHARS);

@@ -45,6 +45,9 @@ void output_table_free(struct output_table *table);
  */
 void output_safe(struct buffer *out, struct text text);
 
+/** Prints each line of `text` as output_safe does, but keeps tabs. */
+void output_lines(FILE *out, struct text text);
+
 /** Appends a JSON value of a comparison, escaped and visibly shortened, or
  * "(absent)" if json.data is NULL. */
 void output_value(struct buffer *out, struct text json);

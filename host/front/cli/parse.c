@@ -1,12 +1,16 @@
 #include "front/cli/parse.h"
 
 #include "base/memory.h"
+#include "engine/rows/release_history.h"
 #include "front/cli/operator.h"
 
 #include <getopt.h>
 
 #define OPTIONS_MAX     32 /* global plus subcommand options */
 #define SUBCOMMANDS_MAX 64
+
+#define LOWER "abcdefghijklmnopqrstuvwxyz"
+#define UPPER "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
 /* The global and subcommand options in getopt_long's format. */
 struct option_set {
@@ -130,6 +134,19 @@ static char *take_number(int argc, char **argv)
     return argv[optind++];
 }
 
+/* Whether the word is part of a digest, although it begins with a dash. Long
+ * options have only lower-case letters and dashes. */
+static bool is_digest(const struct cli *cli, const char *word)
+{
+    const char *rest = word + strspn(word, LOWER "-");
+
+    return cli->subcommand != NULL &&
+           (cli->subcommand->flags & CLI_DIGESTS) != 0 && word[0] == '-' &&
+           strlen(word) >= RELEASE_PREFIX_MIN &&
+           (word[1] != '-' || *rest != '\0') &&
+           rest[strspn(rest, LOWER UPPER "0123456789-_")] == '\0';
+}
+
 /* Reads options to the end of argv. With `stop_at_word`, stops at the first
  * positional argument and leaves its index in optind. */
 static enum status read_options(struct cli *cli, const struct option_set *set,
@@ -141,8 +158,14 @@ static enum status read_options(struct cli *cli, const struct option_set *set,
     int at;
 
     opterr = 0;
+    optind = 0; /* the next call resets getopt_long, and reads nothing */
+    (void)getopt_long(1, argv, set->shorts, set->longs, NULL);
     for (;;) {
-        at = optind > 0 ? optind : 1;
+        at = optind;
+        if (at < argc && is_digest(cli, argv[at])) {
+            keep_argument(cli, argv[optind++]);
+            continue;
+        }
         code = getopt_long(argc, argv, set->shorts, set->longs, NULL);
         if (code == -1)
             break;
@@ -339,7 +362,6 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
     int subcommand_at;
 
     option_set_add(&globals, cli_global_options);
-    optind = 0; /* resets getopt_long */
     status = read_options(cli, &globals, argc, argv, true, diag);
     apply_globals(cli);
     if (status != STATUS_OK)
@@ -364,7 +386,6 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
         }
         option_set_add(&all, cli_global_options);
         option_set_add(&all, operator_options(cli->subcommand, &options));
-        optind = 0;
         status = read_options(cli, &all, argc - subcommand_at,
                               argv + subcommand_at, false, diag);
         apply_globals(cli);

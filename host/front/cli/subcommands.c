@@ -75,6 +75,12 @@ static const struct cli_option plan_options[] = {
     {.name = NULL},
 };
 
+static const struct cli_option deploy_options[] = {
+    {.name = "accept",
+     .doc = "also make the changes that the plan marks with `accept`"},
+    {.name = NULL},
+};
+
 static const char *const schema_words[] = {"print", "names", "upgrade",
                                            "repair-counters", NULL};
 
@@ -110,6 +116,7 @@ static const struct cli_option run_options[] = {
     {.name = "listen",
      .argument = "ADDRESS",
      .doc = "serve HTTP on HOST:PORT or unix:PATH (default: admin.listen)"},
+    {.name = "watch", .doc = "deploy the scripts whenever a file is saved"},
     {.name = "workers",
      .argument = "N",
      .doc = "number of worker processes; 0 uses a single process"},
@@ -121,9 +128,6 @@ static const struct cli_option worker_options[] = {
     {.name = "supervisor",
      .argument = "PID",
      .doc = "the supervisor's process id"},
-    {.name = "scripts",
-     .argument = "PLACE",
-     .doc = "the location of the scripts"},
     {.name = "replaces", .doc = "join a host that is already running"},
     {.name = "deployed", .doc = "the host has already deployed its scripts"},
     {.name = NULL},
@@ -226,6 +230,8 @@ static const struct cli_option rebuild_options[] = {
      .argument = "FILE",
      .repeated = true,
      .doc = "rebuild the keys in FILE, one per line; - is standard input"},
+    {.name = "deploy",
+     .doc = "deploy the local files even if they are an earlier release"},
     {.name = "wait", .doc = "show progress until the replay is complete"},
     {.name = NULL},
 };
@@ -289,6 +295,7 @@ static const char *const outbox_words[] = {"list",  "show",   "retry", "delete",
                                            "pause", "resume", NULL};
 
 static const char *const tags_words[] = {"list", "index", "prune", NULL};
+static const char *const releases_words[] = {"list", "show", "diff", NULL};
 static const char *const topics_words[] = {"list", "off", NULL};
 
 static const char *const shells[] = {"bash", "zsh", "fish", NULL};
@@ -311,6 +318,7 @@ const struct cli_subcommand cli_subcommands[] = {
          "ignores the configured database. --database selects a database "
          "without tables, or one that `dev` has used before.",
      .options = dev_options,
+     .flags = CLI_LOCAL_FILES,
      .run = cli_dev},
     {.name = "check",
      .arguments = "",
@@ -327,7 +335,7 @@ const struct cli_subcommand cli_subcommands[] = {
      .run = cli_types},
     {.name = "plan",
      .arguments = "",
-     .doc = "show what a start or reload with these scripts would do",
+     .doc = "show what a deployment of the local files would do",
      .details =
          "Writes nothing. Exits with status 3 if the deployment would be "
          "refused, halt a consumer or need --accept.",
@@ -337,7 +345,7 @@ const struct cli_subcommand cli_subcommands[] = {
      .arguments = "[CODE...]",
      .doc = "explain a finding, problem, note or failure class",
      .details = "Prints the cause, the risk and the remedy. Messages end with "
-                "their code, such as plan/uneven, status/halted or "
+                "their code, such as plan/stranded, status/halted or "
                 "failure/timeout. A name alone prints every code with that "
                 "name. Without CODE, it lists all codes, and with `plan`, "
                 "`status` or `failure`, those of that family. Needs no "
@@ -511,7 +519,8 @@ const struct cli_subcommand cli_subcommands[] = {
      .doc = "resume a paused or halted consumer",
      .details = "If a message halted the consumer, it is retried with its "
                 "attempts reset. Other halt reasons require --accept (exit "
-                "status 3 without it).",
+                "status 3 without it). --accept also deploys the local files "
+                "if they are new.",
      .options = no_options,
      .min_args = 1,
      .max_args = 1,
@@ -535,7 +544,7 @@ const struct cli_subcommand cli_subcommands[] = {
      .doc = "forget the events that a consumer has passed without a handler",
      .details = "Those events otherwise become dead letters when the handler "
                 "returns. Run it before that deployment, because existing dead "
-                "letters stay.",
+                "letters stay. Later events are still recorded.",
      .options = no_options,
      .min_args = 1,
      .max_args = 1,
@@ -572,13 +581,13 @@ const struct cli_subcommand cli_subcommands[] = {
      .arguments = "CONSUMER",
      .doc = "rebuild a projection by replaying its events",
      .details =
-         "Resets the checkpoints. Running hosts then replay the events in "
-         "place, up to the previous position, and delete read models that were "
-         "not recreated. A sql_projection needs `reset`; its missing tables "
+         "Deploys the local files if they are new. Running hosts then replay "
+         "the events. A keyed projection of Moontide's own topics is rebuilt "
+         "in a second table if possible, and any other in place. A "
+         "sql_projection needs `reset`; in place, its missing tables "
          "are created, and existing tables are not altered. --key and "
          "--keys-from rebuild some read models in one transaction and need no "
-         "host. --side-by-side "
-         "fills a second table and then switches to it.",
+         "host.",
      .options = rebuild_options,
      .min_args = 1,
      .max_args = 1,
@@ -613,7 +622,8 @@ const struct cli_subcommand cli_subcommands[] = {
          "`events` prints the stored events of one --type. "
          "`replay` delivers recorded events to LISTENER. After a typed event "
          "has changed, `migration` prints SQL for its tables, and `check` "
-         "reads all waiting jobs with the new declaration.",
+         "reads all waiting jobs with the new declaration; both use the local "
+         "files.",
      .options = no_options,
      .max_args = 2,
      .words = jobs_words,
@@ -748,23 +758,55 @@ const struct cli_subcommand cli_subcommands[] = {
      .max_args = 1,
      .ops = "consumers.unsubscribe",
      .run = cli_unsubscribe},
+    {.name = "deploy",
+     .arguments = "",
+     .doc = "make the local files the current release of all hosts",
+     .details =
+         "Needs only the database, and runs no handler. It prints the plan's "
+         "findings, switches the release, and waits until every live host runs "
+         "it. A host that is silent or stands by is named in a warning. Exits "
+         "with status 78 if the scripts are invalid, 3 if the deployment is "
+         "refused, and 75 if a live host has not switched in time.",
+     .options = deploy_options,
+     .run = cli_deploy},
+    {.name = "rollback",
+     .arguments = "[RELEASE]",
+     .doc = "make an earlier release the current one",
+     .details =
+         "RELEASE is a deployment's number or the beginning of a digest, as "
+         "`moontide releases` lists them. The default is the release before "
+         "the current one, and each further rollback goes one release further "
+         "back. It needs no files. The plan, the output and the exit status "
+         "are those of `moontide deploy`.",
+     .options = deploy_options,
+     .max_args = 1,
+     .flags = CLI_DIGESTS,
+     .run = cli_rollback},
+    {.name = "releases",
+     .arguments = "[list|show|diff] [RELEASE [FILE]]",
+     .doc = "list the deployments, or show the files of a release",
+     .details = "`list` (the default) prints the deployments, newest first. "
+                "`show` lists the files of RELEASE, or prints FILE. `diff` "
+                "compares RELEASE with the release before it. RELEASE is a "
+                "deployment's number or the beginning of a digest; the default "
+                "is the current release.",
+     .options = no_options,
+     .max_args = 3,
+     .flags = CLI_DIGESTS,
+     .words = releases_words,
+     .ops = "releases",
+     .run = cli_releases},
     {.name = "reload",
      .arguments = "",
-     .doc = "reload the scripts of the running hosts",
-     .details = "Hosts also reload when a script is saved and on SIGHUP. This "
-                "subcommand asks every host of the application on this machine "
-                "and waits for the result. If the scripts are invalid (exit "
-                "status 78) or would halt a consumer (3), the previous version "
-                "keeps running. Exits with status 69 if no host is running. "
-                "A reload also rolls back. If all hosts with the newest "
-                "scripts stop, a "
-                "consumer waits as long as the remaining hosts lack an event's "
-                "type, or have "
-                "another key function or other tables. Reload one of those "
-                "hosts, even with "
-                "unchanged files, to deploy its scripts again. While a newer "
-                "host still "
-                "runs, that needs --accept.",
+     .doc = "make the files of this machine's hosts the current release",
+     .details =
+         "Asks every host of the application on this machine to deploy its "
+         "files, as SIGHUP does, and waits for the result. "
+         "All other hosts follow. If the scripts are invalid (exit status 78) "
+         "or refused (3), the current release keeps running. "
+         "Exits with status 69 if no host is running. Files of an earlier "
+         "release need --accept while a live host has the current "
+         "files, or if `deploy` or `rollback` chose the current release.",
      .options = no_options,
      .ops = "scripts.reload",
      .run = cli_reload},

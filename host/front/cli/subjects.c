@@ -52,3 +52,8 @@ enum status cli_topics(struct cli *cli, struct diag *diag)
 {
     return operator_run(cli, NAMES("topic"), NULL, diag);
 }
+
+enum status cli_releases(struct cli *cli, struct diag *diag)
+{
+    return operator_run(cli, NAMES("release", "file"), NULL, diag);
+}

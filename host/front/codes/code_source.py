@@ -17,7 +17,7 @@ plan.txt, status.txt and failure.txt have this format:
     remedy: ...
     see: another page, if the subject's page does not fit
 
-The verdicts of a finding come from the program's own table.
+The verdict of a finding comes from the program's own table.
 """
 
 import dataclasses
@@ -39,12 +39,12 @@ class Code:
     name: str
     subject: str
     fields: dict[str, str]
-    verdicts: tuple[str, str] | None  # of a start and of a reload
+    verdict: str | None
 
 
-def read_verdicts() -> dict[str, tuple[str, str]]:
-    rows = re.findall(r'X\(\w+, "([\w-]+)", (\w+), (\w+)\)', VERDICTS.read_text(encoding="utf-8"))
-    return {f"plan/{name}": (start.lower(), reload.lower()) for name, start, reload in rows}
+def read_verdicts() -> dict[str, str]:
+    rows = re.findall(r'X\(\w+, "([\w-]+)", (\w+)\)', VERDICTS.read_text(encoding="utf-8"))
+    return {f"plan/{name}": verdict.lower() for name, verdict in rows}
 
 
 def read_family(family: str) -> Iterator[Code]:

@@ -14,10 +14,11 @@
 
 /** In the last three texts, each line is a paragraph or an item after "* ". */
 struct code {
-    const char *name;           /* such as "plan/uneven" */
-    const char *subject;        /* the title of its group */
-    const char *start, *reload; /* the verdicts of a finding; otherwise NULL */
-    const char *see;            /* a page of the manual */
+    const char *name;    /* such as "plan/stranded" */
+    const char *subject; /* the title of its group */
+    const char *start,
+        *reload;     /* both the verdict of a finding; otherwise NULL */
+    const char *see; /* a page of the manual */
     const char *summary;
     const char *cause, *risk, *remedy;
 };

@@ -8,8 +8,7 @@ import code_source
 
 
 def members(code: code_source.Code) -> dict[str, str | None]:
-    start, reload = code.verdicts or (None, None)
-    return {"subject": code.subject, "start": start, "reload": reload, **code.fields}
+    return {"subject": code.subject, "start": code.verdict, "reload": code.verdict, **code.fields}
 
 
 def literal(text: str | None) -> str:

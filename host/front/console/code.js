@@ -36,6 +36,10 @@ export const listing = (text, marked, context = Infinity) => h("pre", { class: "
   text.trimEnd().split(/\r\n?|\n/).map((line, index) => Math.abs(index + 1 - marked) <= context &&
     h(index + 1 === marked ? "mark" : "div", { "data-line": index + 1 }, highlight(line))));
 
+/** @param {string} text the hunks of a unified diff */
+export const difference = (text) => h("pre", { class: "source diff", tabindex: 0 }, text.replace(/\n$/, "").split("\n").map((line) =>
+  h(line[0] === "+" ? "ins" : line[0] === "-" ? "del" : "div", {}, line)));
+
 /** @param {{file: string, line: number}} place */
 export const sourceLink = ({ file, line }) => link(`${file}:${line}`, "scripts", { file, line });
 
@@ -44,7 +48,7 @@ export async function failingLine(reason) {
   const [, file, digits] = reason?.match(/(?:^|: )([^:]+\.lua):(\d+)/) ?? [];
   const found = file && await get("scripts/source", { file }).catch(ifMissing);
   const line = Number(digits);
-  return found && panel("Failing line, in the live script", listing(found.source, line, CONTEXT_LINES),
+  return found && panel("Failing line, in the current release", listing(found.source, line, CONTEXT_LINES),
     sourceLink({ file, line }));
 }
 

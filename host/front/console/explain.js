@@ -21,7 +21,7 @@ async function explanation(code) {
   if (!found) return muted("This release has no explanation for that code.");
   return [
     h("p", {}, h("strong", {}, sentence(found.summary))),
-    found.start && facts({ "Verdict at a start": found.start, "Verdict at a reload": found.reload }),
+    found.start && facts({ Verdict: found.start }),
     section("Cause", found.cause), section("Risk", found.risk), section("Remedy", found.remedy),
     muted("The manual has more in ", h("code", {}, found.see), "."),
   ];

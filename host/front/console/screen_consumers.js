@@ -55,7 +55,7 @@ function controls({ name: consumer, state, halt_reason: halt }, projection) {
       `${consumer} keeps its data, although a changed declaration or missing history may make that data wrong.`),
     state === "REBUILDING" && action("Cancel rebuild", rebuild, { consumer, cancel: true }),
     projection && action("Rebuild", rebuild, { consumer },
-      `${consumer} replays its topic from the start. Its data is incomplete until the replay ends.`),
+      `${consumer} replays its topic. Unless it can fill a second table, its data is incomplete meanwhile.`),
   ];
 }
 

@@ -1,10 +1,21 @@
-import { details } from "./actions.js";
 import { errorText } from "./code.js";
 import { h } from "./dom.js";
 import { time } from "./format.js";
 import { badge, empty, heading, link, panel, table } from "./widgets.js";
 
-const CHANGES_SHOWN = 200; // characters
+/** @param {string} release */
+export const digest = (release) => h("code", {}, release.slice(0, 8));
+
+/** @param {Api.Status} status */
+export const hostsPanel = ({ scripts, release }) => panel("Hosts", table(scripts, (s) => s.id, {
+  Host: (s) => s.host,
+  State: (s) => badge(s.standby === null ? "running" : "standby"),
+  Release: (s) => digest(s.version),
+  Since: (s) => time(s.since),
+  Files: (s) => [s.files === null ? "none" : s.files === release?.digest ? "current" : digest(s.files), " ",
+    s.error !== null ? badge("refused") : s.edited && badge("awaits reload")],
+  Problem: (s) => (s.standby ?? s.error) && [errorText(s.standby), errorText(s.error)],
+}) ?? empty("No hosts", "A host appears here while it runs."));
 
 /** Writes ascending numbers like "0–3, 8". @param {number[]} numbers */
 const ranges = (numbers) => [...Map.groupBy(numbers, (n, i) => n - i).values()]
@@ -15,14 +26,7 @@ export function hosts({ status }) {
   const leases = status.consumers.flatMap(({ name, owners }) => owners.map((owner) => ({ name, ...owner })));
   return [
     heading("Hosts", "The hosts on this database and the partitions that their workers own"),
-    panel("Hosts", table(status.scripts, (s) => s.host, {
-      "Host": (s) => s.host,
-      "Script version": (s) => h("code", {}, s.version.slice(0, 8)),
-      "Loaded": (s) => time(s.since),
-      "Changes": (s) => s.changes.length > CHANGES_SHOWN
-        ? details("Show changes", () => h("p", {}, s.changes)) : h("span", { class: "wrap" }, s.changes),
-      "Refused reload": (s) => errorText(s.error),
-    }) ?? empty("No hosts", "A host appears here after it has loaded its scripts.")),
+    hostsPanel(status),
     leases.length > 0 && panel("Workers", table([...Map.groupBy(leases, (lease) => lease.instance)], ([instance]) => instance, {
       Worker: ([instance]) => h("code", {}, instance.slice(-8)),
       Host: ([, owned]) => owned[0].host,

@@ -49,7 +49,11 @@ declare namespace Api {
       scheduled: number; paused: boolean;
     }[];
     sagas: { saga_type: string; state: string; steps: number; example: string }[];
-    scripts: { host: string; version: string; since: string; changes: string; error: string | null }[];
+    release?: { deployment: number; digest: string };
+    scripts: {
+      id: string; host: string; version: string; since: string; files: string | null; edited: boolean;
+      error: string | null; standby: string | null;
+    }[];
     deadlines: { saga_type: string; dead_letters: number }[];
     schedules: Schedule[];
     job_requests: { pending: number; blocked: number; failed: number };
@@ -58,6 +62,10 @@ declare namespace Api {
     notes: string[];
     problem_codes: string[];
     note_codes: string[];
+  }
+  interface Deployment {
+    deployment: number; release: string; origin: string; machine: string; deployed_at: string; changes: string;
+    current: boolean; stored: boolean;
   }
   interface Explanation {
     code: string; summary: string; cause: string; risk: string; remedy: string; see: string;
@@ -173,7 +181,9 @@ declare namespace Api {
     "job-requests": { requests: JobRequest[] };
     "job-requests/show": JobRequest & { payload: string; options: string | null };
     "schedules": { schedules: (Schedule & { next: string[] })[] };
-    "scripts": { version: string; files: { name: string }[] };
+    "releases": { releases: Deployment[]; next: number | null };
+    "releases/{release}": Deployment & { files: { name: string; text?: string }[] };
+    "releases/{release}/diff": Deployment & { previous: Deployment | null; files: { name: string; change: string; diff: string }[] };
     "scripts/source": { source: string };
   }
 }

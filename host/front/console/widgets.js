@@ -4,10 +4,12 @@ import { h } from "./dom.js";
 import { words } from "./format.js";
 
 const TONES = {
-  good: ["running", "succeeded", "completed", "done", "published", "live", "up to date"],
+  good: ["running", "succeeded", "completed", "done", "published", "live", "up to date", "current"],
   info: ["active", "sent", "pending", "processing", "rebuilding", "replaying"],
-  warn: ["paused", "waiting", "blocked", "overdue", "compensating", "compensated", "cancelled", "timed out", "retrying"],
-  bad: ["halted", "failed", "failing", "stuck", "parked", "dead letter", "dead letter key", "expired", "unresolved"],
+  warn: ["paused", "waiting", "blocked", "overdue", "compensating", "compensated", "cancelled", "timed out", "retrying",
+    "awaits reload"],
+  bad: ["halted", "failed", "failing", "stuck", "parked", "dead letter", "dead letter key", "expired", "unresolved", "standby",
+    "refused"],
 };
 
 /** @param {string} state */

@@ -25,7 +25,10 @@ struct sample {
 
 struct admin_history {
     const struct admin_options *options;
-    struct admin_session session; /* used only by the thread */
+    struct admin_session session;
+    char checked[DIGEST_LEN + 1];
+    /* the release of the last scope warnings */ /* used only by the thread
+                                                  */
     pthread_t thread;
     bool started;
 
@@ -130,15 +133,16 @@ static bool take_sample(struct admin_history *history, struct sample *sample)
     struct admin_session *session = &history->session;
     struct status_request request = {.consumer = NULL};
     struct status_report report;
-    const unsigned generation = session->generation;
     struct diag diag;
     enum status status = admin_session_refresh(session, history->options,
                                                &diag);
 
-    if (session->generation != generation)
-        warn_about_scopes(&session->app);
-    if (status != STATUS_OK)
+    if (status != STATUS_OK || session->app.script == NULL)
         return false;
+    if (strcmp(history->checked, script_version(session->app.script)) != 0)
+        warn_about_scopes(&session->app);
+    memcpy(history->checked, script_version(session->app.script),
+           sizeof(history->checked));
     request.declarations = script_declarations(session->app.script,
                                                &request.ndeclarations);
     status = status_read(&session->app, &request, &report, &diag);
@@ -215,6 +219,7 @@ static void *work(void *arg)
 }
 
 enum status admin_history_open(const struct admin_options *options,
+                               struct admin_followers *followers,
                                struct admin_connections *connections,
                                struct admin_history **history_out,
                                struct diag *diag)
@@ -226,7 +231,8 @@ enum status admin_history_open(const struct admin_options *options,
     *history_out = history;
     history->options = options;
     history->session.connections = connections;
-    history->session.slot = mem_alloc(ATTEMPT_SLOT_SIZE);
+    history->session.follower.all = followers;
+    history->session.follower.slot = mem_alloc(ATTEMPT_SLOT_SIZE);
     pthread_mutex_init(&history->mutex, NULL);
     pthread_cond_init(&history->wake, NULL);
     pthread_attr_init(&attributes);
@@ -254,7 +260,7 @@ void admin_history_close(struct admin_history *history)
         drop_oldest(history);
     pthread_cond_destroy(&history->wake);
     pthread_mutex_destroy(&history->mutex);
-    mem_free(history->session.slot);
+    mem_free(history->session.follower.slot);
     mem_free(history);
 }
 

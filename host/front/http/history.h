@@ -15,6 +15,7 @@ extern const struct admin_route admin_history_routes[];
 /** Starts sampling. The arguments are borrowed. Call admin_history_close even
  * after a failure. */
 enum status admin_history_open(const struct admin_options *options,
+                               struct admin_followers *followers,
                                struct admin_connections *connections,
                                struct admin_history **history,
                                struct diag *diag) MUST_CHECK;

@@ -121,7 +121,7 @@ static void field_members(struct result *r, const void *value)
     result_string(r, "type", declaration_field_word(field->type));
     result_bool(r, "optional", field->optional);
     result_integer(r, "max",
-                   field_value_max(field, api->app->settings->inputs.strict));
+                   field_value_max(field, script_is_strict(api->app->script)));
     result_integer(r, "precision", field->precision);
     result_integer(r, "scale", field->scale);
     result_strings(r, "values?", field->values);

@@ -1,15 +1,9 @@
 #include "front/http/pool.h"
 
-#include "app/status/status_lock.h"
 #include "base/memory.h"
 #include "base/sizes.h"
-#include "base/system.h"
-#include "driver/db/db_guard.h"
-#include "driver/db/db_long_read.h"
-#include "driver/db/db_yield.h"
 #include "engine/core/attempt_slot.h"
-#include "front/http/log_gate.h"
-#include "store/schema/schema_guard.h"
+#include "front/http/runner.h"
 
 #include <pthread.h>
 #include <sys/eventfd.h>
@@ -27,14 +21,6 @@
 #define HUNG_STEP_US  CLOCK_SECOND
 #define HUNG_GRACE_US (2 * CLOCK_SECOND)
 
-/* The pause between the retries of a request that found a lock, and the total
- * time for those retries. */
-#define LOCKED_PAUSE_US (INT64_C(1) << 16)
-#define LOCKED_FOR_US   (10 * CLOCK_SECOND)
-
-#define QUERY_QUEUED_SECONDS 60
-#define GATE_PAUSE_US        (20 * INT64_C(1000))
-
 struct queue {
     struct admin_request *head, **tail;
 };
@@ -47,7 +33,9 @@ struct thread {
     bool started;
     int64_t delay_us;
     int64_t sleeps_until; /* time to wake up; 0 while the thread works */
-    struct admin_session session;
+    bool preloads;        /* it is to load lane->offered */
+    bool followed;        /* it has tried to switch since its last batch */
+    struct admin_runner runner;
     /* The running script call and its duration; used only by the server's
      * thread. */
     int64_t call;
@@ -57,19 +45,18 @@ struct thread {
 struct lane {
     struct queue ready, postponed;
     int64_t due_at; /* due time of the earliest postponed request */
+    char offered[DIGEST_LEN + 1]; /* as the last write found it */
     struct thread threads[THREADS_MAX];
 };
 
 struct admin_pool {
-    const struct admin_options *options;
+    struct admin_runners runners;
+    struct admin_followers *followers;
     struct admin_connections *connections;
     pthread_mutex_t mutex;
     struct lane lanes[ADMIN_LANES];
-    struct admin_log_gate log_gate;
     struct queue done;
     int done_fd;
-    atomic_int locked; /* requests that wait for a lock */
-    volatile sig_atomic_t draining;
     bool closing;
     int64_t checked_at;
 };
@@ -105,10 +92,10 @@ static void enqueue(struct admin_pool *pool, struct admin_request *request,
     if (request->code == 0 && request->abandoned)
         admin_problem_as(request, PROBLEM_ABANDONED,
                          "the client closed the connection");
-    if (request->code == 0 && request->due_at > now && pool->draining)
+    if (request->code == 0 && request->due_at > now && pool->runners.draining)
         admin_problem_as(request, PROBLEM_STOPPING, "the host is stopping");
     if (request->code != 0) {
-        pool->locked -= request->locked;
+        pool->runners.locked -= request->locked;
         if (pool->done.head == NULL)
             (void)eventfd_write(pool->done_fd, 1);
         push(&pool->done, request);
@@ -169,184 +156,53 @@ static void wake_threads(struct admin_pool *pool)
         for (size_t k = 0; k < THREADS_MAX; k++) {
             struct thread *thread = &pool->lanes[i].threads[k];
 
-            if (thread->started &&
-                (pool->closing || start_time(thread) < thread->sleeps_until))
+            if (thread->started && (pool->closing || thread->preloads ||
+                                    start_time(thread) < thread->sleeps_until))
                 pthread_cond_signal(&thread->wake);
         }
 }
 
-static void withdraw_answer(struct admin_request *request)
+/* Loading takes long, so a thread holds no request meanwhile. The second thread
+ * of a lane for writes has loaded the offer, and serves while the first loads.
+ * The caller holds the mutex. */
+static void prepare_scripts(struct thread *thread)
 {
-    request->code = 0;
-    request->failure = STATUS_OK;
-    request->content_type = NULL;
-    buffer_clear(&request->response);
-}
+    struct admin_session *session = &thread->runner.session;
+    const bool preloads = thread->preloads;
+    char offered[DIGEST_LEN + 1];
+    struct diag ignored; /* the next batch gets the same error */
 
-static bool is_write(const struct admin_task *task)
-{
-    return task->lane == ADMIN_LANE_APPEND ||
-           task->lane == ADMIN_LANE_COMMAND || task->lane == ADMIN_LANE_INBOX;
-}
-
-static bool found_lock(const struct admin_task *task, enum status failure)
-{
-    return task->lane == ADMIN_LANE_READ
-               ? failure == STATUS_CONFLICT || failure == STATUS_BUSY
-               : failure == STATUS_BUSY && is_write(task);
-}
-
-/* Moves a request that found a lock to a lane where it delays only other such
- * requests. The request keeps its 503 response if LOCKED_FOR_US has passed or
- * too many requests wait for locks. */
-static void retry_locked(struct admin_pool *pool, struct admin_request *request)
-{
-    int64_t since = request->ran_at != 0 ? request->ran_at : request->began_at;
-
-    if (clock_monotonic() - since > LOCKED_FOR_US ||
-        (!request->locked &&
-         pool->locked >= request->settings->admin.max_requests))
-        return;
-    pool->locked += !request->locked;
-    request->locked = true;
-    withdraw_answer(request);
-    admin_postpone(request, LOCKED_PAUSE_US);
-}
-
-/* Whether a query may still start. If not, enqueue ends it. */
-static bool keeps_waiting(struct admin_request *query, int64_t now)
-{
-    if (now - query->due_at >= QUERY_QUEUED_SECONDS * CLOCK_SECOND)
-        admin_problem_as(query, PROBLEM_OVERLOADED,
-                         "the query waited %d seconds for other queries to "
-                         "end; try again later",
-                         QUERY_QUEUED_SECONDS);
-    return query->code == 0 && !query->abandoned;
-}
-
-static void run_query(struct admin_pool *pool, const struct op_context *context,
-                      struct admin_request *query)
-{
-    struct db *db = context->app->db;
-
-    while (!admin_log_gate_enter(&pool->log_gate, db)) {
-        system_sleep(GATE_PAUSE_US);
-        if (!keeps_waiting(query, clock_monotonic()))
-            return;
-    }
-    db_long_read_watch(db, &query->abandoned);
-    query->task->run(context, &query, 1);
-    db_long_read_watch(db, NULL);
-    admin_log_gate_leave(&pool->log_gate);
-    /* An interrupted statement must not be reported as a timeout. */
-    if (query->abandoned)
-        withdraw_answer(query);
-}
-
-/* On a server without notifications, the supervisor would find the new messages
- * only at its next poll. */
-static void report_write(const struct admin_options *options,
-                         const struct db *db)
-{
-    if (options->supervisor > 0 && options->settings->notify &&
-        (db_abilities(db) & (DB_CAN_NOTIFY | DB_CAN_MANY_HOSTS)) ==
-            DB_CAN_MANY_HOSTS)
-        (void)kill(options->supervisor, ADMIN_WROTE_SIGNAL);
-}
-
-/* A status report must name the lock that keeps the session from opening. Its
- * connection is unchecked, so no other request may use it. */
-static bool run_unchecked(struct admin_session *session,
-                          const struct op_context *context,
-                          struct admin_request **batch, size_t count)
-{
-    struct diag ignored;
-
-    admin_session_disconnect(session);
-    if (status_lock_connect(&session->app, &ignored) != STATUS_OK)
-        return false;
-    batch[0]->task->run(context, batch, count);
-    admin_session_disconnect(session);
-    return true;
-}
-
-static void run_change(const struct op_context *context,
-                       struct admin_request **batch, size_t count)
-{
-    struct db *db = context->app->db;
-
-    schema_guard(db);
-    batch[0]->task->run(context, batch, count);
-    db_rollback(db); /* drops the guard if the task has sent nothing */
-    for (size_t i = 0; db_guard_failure(db) != NULL && i < count; i++) {
-        withdraw_answer(batch[i]);
-        admin_problem_as(batch[i], PROBLEM_STOPPING,
-                         "a newer release has migrated the database, so the "
-                         "host is stopping");
-    }
-}
-
-static void run_batch(struct thread *thread, struct admin_request **batch,
-                      size_t count)
-{
-    struct admin_session *session = &thread->session;
-    const struct op_context context = {.app = &session->app,
-                                       .stop = &thread->pool->draining};
-    const struct admin_task *task = batch[0]->task;
-    const struct admin_options *options = thread->pool->options;
-    struct diag diag;
-    enum status status = task->lane == ADMIN_LANE_SCRIPTS
-                             ? admin_session_load(session, options, &diag)
-                             : admin_session_refresh(session, options, &diag);
-
-    if (task->lane == ADMIN_LANE_MONITOR && status != STATUS_OK &&
-        db_is_lock_timeout(&diag) &&
-        run_unchecked(session, &context, batch, count))
-        return;
-    if (found_lock(task, status)) {
-        for (size_t i = 0; i < count; i++) {
-            admin_fail(batch[i], &diag);
-            retry_locked(thread->pool, batch[i]);
-        }
-        return;
-    }
-    if (status != STATUS_OK) {
-        log_write(&session->app.log, LOG_ERROR, NULL, "HTTP server: %s",
-                  diag.message);
-        for (size_t i = 0; i < count; i++)
-            admin_problem(batch[i], 503,
-                          "the database is unavailable; see the host's log");
-        return;
-    }
-    if (is_write(task))
-        db_yield(session->app.db, DB_WAIT_YIELD);
-    if (task->lane == ADMIN_LANE_QUERY)
-        run_query(thread->pool, &context, batch[0]);
-    else if (is_write(task) || task->lane == ADMIN_LANE_OPERATE)
-        run_change(&context, batch, count);
+    memcpy(offered, thread->lane->offered, sizeof(offered));
+    thread->preloads = false;
+    thread->followed = !preloads;
+    pthread_mutex_unlock(&thread->pool->mutex);
+    if (preloads)
+        admin_session_preload(session, thread->pool->runners.options, offered);
     else
-        task->run(&context, batch, count);
-    if (is_write(task))
-        report_write(options, session->app.db);
-    for (size_t i = 0; i < count; i++) {
-        struct admin_request *request = batch[i];
+        (void)!admin_session_refresh(session, thread->pool->runners.options,
+                                     &ignored);
+    admin_session_release(session);
+    pthread_mutex_lock(&thread->pool->mutex);
+}
 
-        if (found_lock(task, request->failure))
-            retry_locked(thread->pool, request);
-        else if (request->waits)
-            request->ran_at = clock_monotonic();
-        if (request->failure != STATUS_LOST &&
-            request->failure != STATUS_UNAVAILABLE)
-            continue;
-        session->lost = true;
-        /* The database connection may have been closed long ago, so retry once.
-         * Reads are safe to repeat. */
-        if (!request->retried && strcmp(request->method, "GET") == 0) {
-            request->retried = true;
-            withdraw_answer(request);
-        }
-    }
-    log_report(&session->app.log, false);
+static bool must_follow(struct thread *thread)
+{
+    const struct admin_request *first = thread->lane->ready.head;
+
+    return first != NULL && admin_task_is_write(first->task) &&
+           !thread->followed && thread->runner.session.app.script != NULL &&
+           admin_follow_is_due(&thread->runner.session.follower,
+                               &thread->runner.session.app);
+}
+
+static void pass_on_offer(struct thread *thread)
+{
+    struct lane *lane = thread->lane;
+
+    if (strcmp(thread->runner.offered, lane->offered) == 0)
+        return;
+    memcpy(lane->offered, thread->runner.offered, sizeof(lane->offered));
+    lane->threads[1].preloads = lane->offered[0] != '\0';
 }
 
 static void sleep_until(struct thread *thread, int64_t at)
@@ -372,10 +228,14 @@ static void *work(void *arg)
         int64_t now = clock_monotonic();
         size_t count;
 
+        if (thread->preloads || (start <= now && must_follow(thread))) {
+            prepare_scripts(thread);
+            continue;
+        }
         if (start > now && rest_at <= now) {
             rest_at = INT64_MAX;
             pthread_mutex_unlock(&pool->mutex);
-            admin_session_rest(&thread->session);
+            admin_session_rest(&thread->runner.session);
             pthread_mutex_lock(&pool->mutex);
             continue;
         }
@@ -388,18 +248,21 @@ static void *work(void *arg)
         count = take_batch(thread->lane, batch);
         pthread_mutex_unlock(&pool->mutex);
         if (count > 0)
-            run_batch(thread, batch, count);
-        admin_session_release(&thread->session);
+            admin_run_batch(&thread->runner, batch, count);
+        admin_session_release(&thread->runner.session);
         pthread_mutex_lock(&pool->mutex);
         now = clock_monotonic();
-        if (count > 0)
+        thread->followed = false;
+        if (count > 0) {
+            pass_on_offer(thread);
             rest_at = now + DB_IDLE_US;
+        }
         for (size_t i = 0; i < count; i++)
             enqueue(pool, batch[i], now);
         wake_threads(pool);
     }
     pthread_mutex_unlock(&pool->mutex);
-    admin_session_close(&thread->session);
+    admin_session_close(&thread->runner.session);
     return NULL;
 }
 
@@ -413,15 +276,17 @@ static int start_thread(struct admin_pool *pool, struct lane *lane,
     *thread = (struct thread){
         .pool = pool,
         .lane = lane,
+        .runner.all = &pool->runners,
         .wake = PTHREAD_COND_INITIALIZER,
         .delay_us = (int64_t)index * OVERTAKE_US,
-        .session.slot = mem_alloc(ATTEMPT_SLOT_SIZE),
-        .session.connections = pool->connections,
-        .session.loan.use = lane == &pool->lanes[ADMIN_LANE_QUERY]
-                                ? ADMIN_USE_LONG
-                                : ADMIN_USE_BRIEF,
-        .session.no_wait = lane == &pool->lanes[ADMIN_LANE_READ] ||
-                           lane == &pool->lanes[ADMIN_LANE_LOCKED_READ],
+        .runner.session.follower = {.all = pool->followers,
+                                    .slot = mem_alloc(ATTEMPT_SLOT_SIZE)},
+        .runner.session.connections = pool->connections,
+        .runner.session.loan.use = lane == &pool->lanes[ADMIN_LANE_QUERY]
+                                       ? ADMIN_USE_LONG
+                                       : ADMIN_USE_BRIEF,
+        .runner.session.no_wait = lane == &pool->lanes[ADMIN_LANE_READ] ||
+                                  lane == &pool->lanes[ADMIN_LANE_LOCKED_READ],
     };
     pthread_attr_init(&attributes);
     pthread_attr_setstacksize(&attributes, STACK_SIZE);
@@ -448,17 +313,19 @@ static size_t threads_of(enum admin_lane lane)
     }
 }
 
-enum status admin_pool_open(const struct admin_options *options, int done_fd,
+enum status admin_pool_open(const struct admin_options *options,
+                            struct admin_followers *followers, int done_fd,
                             struct admin_pool **pool_out, struct diag *diag)
 {
     struct admin_pool *pool = mem_alloc(sizeof(*pool));
     int failure = 0;
 
     *pool_out = pool;
-    pool->options = options;
+    pool->runners.options = options;
+    pool->followers = followers;
     pool->done_fd = done_fd;
     pthread_mutex_init(&pool->mutex, NULL);
-    pthread_mutex_init(&pool->log_gate.mutex, NULL);
+    pthread_mutex_init(&pool->runners.log_gate.mutex, NULL);
     if (admin_connections_open(options->settings, &pool->connections, diag) !=
         STATUS_OK)
         return diag->status;
@@ -498,7 +365,7 @@ void admin_pool_sweep_queries(struct admin_pool *pool, int64_t now)
     for (struct admin_request *r = take_all(&lane->ready); r != NULL;
          r = next) {
         next = r->next;
-        if (keeps_waiting(r, now))
+        if (admin_query_keeps_waiting(r, now))
             push(&lane->ready, r);
         else
             enqueue(pool, r, now);
@@ -536,7 +403,7 @@ struct admin_connections *admin_pool_connections(struct admin_pool *pool)
 
 int admin_pool_locked(const struct admin_pool *pool)
 {
-    return pool->locked;
+    return pool->runners.locked;
 }
 
 struct admin_request *admin_pool_take(struct admin_pool *pool)
@@ -551,7 +418,8 @@ struct admin_request *admin_pool_take(struct admin_pool *pool)
 
 bool admin_pool_is_hung(struct admin_pool *pool)
 {
-    int64_t limit = 2 * pool->options->settings->limit_time_us + HUNG_GRACE_US;
+    int64_t limit = 2 * pool->runners.options->settings->limit_time_us +
+                    HUNG_GRACE_US;
     int64_t step = clock_monotonic() - pool->checked_at;
 
     pool->checked_at += step;
@@ -561,7 +429,8 @@ bool admin_pool_is_hung(struct admin_pool *pool)
         for (size_t k = 0; k < THREADS_MAX; k++) {
             struct thread *thread = &pool->lanes[i].threads[k];
             int64_t call = thread->started
-                               ? attempt_slot_started_at(thread->session.slot)
+                               ? attempt_slot_started_at(
+                                     thread->runner.session.follower.slot)
                                : 0;
 
             thread->call_us = call != 0 && call == thread->call
@@ -577,7 +446,7 @@ bool admin_pool_is_hung(struct admin_pool *pool)
 void admin_pool_drain(struct admin_pool *pool)
 {
     pthread_mutex_lock(&pool->mutex);
-    pool->draining = 1;
+    pool->runners.draining = 1;
     for (size_t i = 0; i < ADMIN_LANES; i++)
         release_due(pool, &pool->lanes[i], 0);
     pthread_mutex_unlock(&pool->mutex);
@@ -595,10 +464,10 @@ void admin_pool_close(struct admin_pool *pool)
 
             if (thread->started)
                 pthread_join(thread->id, NULL);
-            mem_free(thread->session.slot);
+            mem_free(thread->runner.session.follower.slot);
         }
     admin_connections_close(pool->connections);
-    pthread_mutex_destroy(&pool->log_gate.mutex);
+    pthread_mutex_destroy(&pool->runners.log_gate.mutex);
     pthread_mutex_destroy(&pool->mutex);
     mem_free(pool);
 }

@@ -14,7 +14,8 @@ struct admin_pool;
  * Signals the eventfd `done_fd` when requests are answered. Call
  * admin_pool_close even after a failure.
  */
-enum status admin_pool_open(const struct admin_options *options, int done_fd,
+enum status admin_pool_open(const struct admin_options *options,
+                            struct admin_followers *followers, int done_fd,
                             struct admin_pool **pool,
                             struct diag *diag) MUST_CHECK;
 /** Queues a request; it starts after the next admin_pool_wake at the latest. */

@@ -21,6 +21,15 @@ const char *admin_problem_word(enum admin_problem problem)
     return problems[problem].word;
 }
 
+bool admin_problem_is_of_scripts(enum admin_problem problem)
+{
+    return problem == PROBLEM_INVALID_ARGUMENTS ||
+           problem == PROBLEM_INVALID_EVENT ||
+           problem == PROBLEM_UNKNOWN_COMMAND ||
+           problem == PROBLEM_UNKNOWN_PROJECTION ||
+           problem == PROBLEM_UNKNOWN_QUERY || problem == PROBLEM_SCRIPT;
+}
+
 enum admin_problem admin_problem_of_code(int code)
 {
     for (enum admin_problem p = 0; p < ADMIN_PROBLEM_TYPES; p++)
@@ -36,7 +45,7 @@ enum admin_problem admin_problem_of_diag(const struct diag *diag)
     case STATUS_INVALID:
         return PROBLEM_INVALID_REQUEST;
     case STATUS_REFUSED:
-        for (enum admin_problem p = PROBLEM_CONFLICT; problems[p].code == 409;
+        for (enum admin_problem p = PROBLEM_CONFLICT; p < ADMIN_PROBLEM_TYPES;
              p++)
             if (strcmp(problems[p].word, diag->constraint) == 0)
                 return p;

@@ -48,6 +48,7 @@
     X(OVERLOADED, 503, "overloaded")                                           \
     X(STOPPING, 503, "stopping")                                               \
     X(LOCKED, 503, "locked")                                                   \
+    X(REPLAYING, 503, REFUSAL_REPLAYING)                                       \
     X(WAIT_TIMEOUT, 504, "wait-timeout")                                       \
     X(QUERY_TIMEOUT, 504, "query-timeout")
 
@@ -62,6 +63,8 @@ enum admin_problem {
 int admin_problem_code(enum admin_problem problem);
 /** The type without ADMIN_PROBLEM_PREFIX. */
 const char *admin_problem_word(enum admin_problem problem);
+/** Whether the scripts cause it, before anything is stored. */
+bool admin_problem_is_of_scripts(enum admin_problem problem);
 enum admin_problem admin_problem_of_code(int code);
 enum admin_problem admin_problem_of_diag(const struct diag *diag);
 

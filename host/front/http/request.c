@@ -26,8 +26,15 @@ const char *admin_header(const struct admin_request *request, const char *name)
 void admin_set_header(struct admin_request *request, const char *name,
                       const char *value)
 {
-    admin_fields_add(&request->response_headers, &request->arena, name,
-                     arena_copy(&request->arena, text_of(value)));
+    struct admin_fields *fields = &request->response_headers;
+    const struct text copy = arena_copy(&request->arena, text_of(value));
+
+    for (size_t i = 0; i < fields->count; i++)
+        if (strcmp(fields->items[i].name, name) == 0) {
+            fields->items[i].value = copy;
+            return;
+        }
+    admin_fields_add(fields, &request->arena, name, copy);
 }
 
 struct text admin_unescape(struct arena *arena, struct text text)
@@ -122,6 +129,7 @@ static void write_problem(struct admin_request *request,
     }
     text_clean(buffer_text(out), detail, sizeof(detail));
     request->code = admin_problem_code(problem);
+    request->depends_on_release = admin_problem_is_of_scripts(problem);
     request->content_type = "application/problem+json";
     buffer_clear(out);
     result_add(
@@ -165,6 +173,10 @@ void admin_fail(struct admin_request *request, const struct diag *diag)
     request->failure = diag->status;
     if (problem != PROBLEM_UNAVAILABLE) {
         admin_problem_as(request, problem, "%s", diag->message);
+        /* A name may be new, or a table may have been renamed. */
+        request->depends_on_release |= strcmp(request->method, "GET") == 0 &&
+                                       (diag->status == STATUS_USAGE ||
+                                        diag->status == STATUS_PERMANENT);
         return;
     }
     admin_problem_as(

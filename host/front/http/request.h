@@ -27,8 +27,9 @@ struct admin_fields {
     size_t count;
 };
 
-/** Runs on a pool thread, with its connection and the live scripts. It answers
- * or postpones every request. `count` is 1 unless the task has `batch`. */
+/** Runs on a pool thread, with its connection and the current release. It
+ * answers or postpones every request. `count` is 1 unless the task has `batch`.
+ */
 typedef void (*admin_task_fn)(const struct op_context *context,
                               struct admin_request **requests, size_t count);
 
@@ -79,6 +80,8 @@ struct admin_request {
 
     int code; /* 0: not answered yet */
     enum status failure;
+    /* It has failed without an effect, and another release may accept it. */
+    bool depends_on_release;
     const char *cause;        /* the detail of a problem, with script paths */
     const char *content_type; /* NULL: application/json */
     struct admin_fields response_headers;
@@ -107,7 +110,7 @@ void admin_fields_add(struct admin_fields *fields, struct arena *arena,
                       const char *name, struct text value);
 /** NULL if the header is absent. */
 const char *admin_header(const struct admin_request *request, const char *name);
-/** Adds a response header. `name` is borrowed and `value` is copied. */
+/** Sets a response header. `name` is borrowed and `value` is copied. */
 void admin_set_header(struct admin_request *request, const char *name,
                       const char *value);
 

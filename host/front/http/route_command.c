@@ -72,9 +72,8 @@ static void answer(void *arg, size_t index,
                              diag->message);
         else if (diag->status == STATUS_FAILED)
             admin_problem_as(request,
-                             outcome->invalid    ? PROBLEM_INVALID_ARGUMENTS
-                             : outcome->outdated ? PROBLEM_UNAVAILABLE
-                                                 : PROBLEM_SCRIPT,
+                             outcome->invalid ? PROBLEM_INVALID_ARGUMENTS
+                                              : PROBLEM_SCRIPT,
                              "%s", diag->message);
         /* The full error message would reveal another caller's command and
          * aggregate. */

@@ -1,4 +1,5 @@
 /* POST /inbox/NAME. The inbox's signature takes the place of a token. */
+#include "driver/db/db_guard.h"
 #include "feature/inbox/inboxes.h"
 #include "front/http/routes.h"
 
@@ -23,7 +24,8 @@ static void run(const struct op_context *context,
                                           fields->items[i].value};
     request->failure = inbox_post(context->app, name, &message,
                                   &request->response, &request->code, &diag);
-    if (request->failure == STATUS_OK)
+    if (request->failure == STATUS_OK ||
+        db_guard_failure(context->app->db) != NULL)
         return;
     if (request->failure == STATUS_BUSY) {
         admin_problem_as(request, PROBLEM_LOCKED,
@@ -32,6 +34,8 @@ static void run(const struct op_context *context,
     }
     if (request->code < 500 || request->failure == STATUS_STOPPED) {
         admin_problem(request, request->code, "%s", diag.message);
+        request->depends_on_release = request->code == 400 ||
+                                      request->code == 404;
         return;
     }
     /* The sender is a third party, so the details go only to the log. */

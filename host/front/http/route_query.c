@@ -1,7 +1,6 @@
 /* GET /v1/queries/{query}. */
 #include "feature/query/op_query.h"
 #include "front/http/access.h"
-#include "front/http/renamed.h"
 #include "front/http/routes.h"
 
 static bool is_option(const char *name)
@@ -55,10 +54,6 @@ static void run(const struct op_context *context,
                                       &ready, &diag);
 
     (void)count;
-    for (size_t i = 0;
-         status != STATUS_OK && !q->invalid && i < q->query->nreads; i++)
-        if (admin_renamed_refuse(context->app, request, q->query->reads[i]))
-            return;
     if (status == STATUS_OK && !ready)
         admin_postpone(request, read_progress_interval(waited));
     else if (q->invalid)

@@ -3,7 +3,6 @@
 #include "app/ops/read/op_read_models.h"
 #include "base/map.h"
 #include "front/http/access.h"
-#include "front/http/renamed.h"
 #include "front/http/routes.h"
 
 static void prepare(struct admin_request *request)
@@ -98,12 +97,15 @@ static void read_keys(const struct read_progress *progress,
         struct admin_request *request = requests[i];
         struct text state =
             found->states[map_get(&found->places, key_of(request))];
+        /* The progress may have arrived only with the read models. */
+        enum status own = status == STATUS_OK
+                              ? op_read_check_replay(&request->call, progress,
+                                                     &diag)
+                              : status;
 
-        admin_finish(request,
-                     status != STATUS_OK
-                         ? status
-                         : op_read_one(&request->call, progress, state, &diag),
-                     &diag);
+        if (own == STATUS_OK)
+            own = op_read_one(&request->call, progress, state, &diag);
+        admin_finish(request, own, &diag);
     }
 }
 
@@ -187,9 +189,7 @@ static void read_projection(struct application *app, const char *name,
                              diag.message);
         else if (status != STATUS_OK)
             admin_fail(request, &diag);
-        else if ((request->waits && progress.consumer_id[0] == '\0' &&
-                  admin_renamed_refuse(app, request, name)) ||
-                 !is_ready(request, &progress, clock_monotonic() - began))
+        else if (!is_ready(request, &progress, clock_monotonic() - began))
             continue;
         else if (request->call.op == &op_read_models[OP_READ_SHOW])
             keyed[nkeyed++] = request;
@@ -206,11 +206,6 @@ static void read_projection(struct application *app, const char *name,
         read_keys(&progress, keyed, nkeyed, &arena, &found);
     map_free(&found.places);
     db_rollback(app->db); /* the progress may still be queued */
-    /* The read may have failed because the table was renamed with its
-     * projection. */
-    for (size_t i = 0; i < count; i++)
-        if (requests[i]->failure == STATUS_PERMANENT)
-            admin_renamed_refuse(app, requests[i], name);
     arena_free(&arena);
 }
 

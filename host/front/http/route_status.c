@@ -21,15 +21,21 @@ static void release(void *state)
     status_report_free(&((struct sampling *)state)->report);
 }
 
-static enum status poll_once(struct application *app, const char *consumer,
-                             struct sampling *s, struct diag *diag)
+static enum status poll_once(const struct op_context *context,
+                             const char *consumer, struct sampling *s,
+                             struct diag *diag)
 {
+    struct application *app = context->app;
     struct status_request asked = {.consumer = consumer,
                                    .before = s->polls > 0 ? &s->report : NULL};
     struct status_report report;
     enum status status;
 
-    asked.declarations = script_declarations(app->script, &asked.ndeclarations);
+    if (app->script != NULL)
+        asked.declarations = script_declarations(app->script,
+                                                 &asked.ndeclarations);
+    else
+        asked.script_error = context->script_error;
     status = status_read(app, &asked, &report, diag);
     if (status != STATUS_OK)
         return status;
@@ -45,7 +51,7 @@ static enum status poll_once(struct application *app, const char *consumer,
 }
 
 /* Returns the final report, or NULL after failing or postponing the request. */
-static const struct status_report *sample(struct application *app,
+static const struct status_report *sample(const struct op_context *context,
                                           struct admin_request *request)
 {
     struct op_call *call = &request->call;
@@ -60,7 +66,8 @@ static const struct status_report *sample(struct application *app,
     if (clock_monotonic() >= s->next_at) {
         int64_t pause;
 
-        if (poll_once(app, op_text(call, "consumer"), s, &diag) != STATUS_OK) {
+        if (poll_once(context, op_text(call, "consumer"), s, &diag) !=
+            STATUS_OK) {
             call->missing = diag.status == STATUS_USAGE;
             admin_fail(request, &diag);
             return NULL;
@@ -78,7 +85,7 @@ static const struct status_report *sample(struct application *app,
 static void run_json(const struct op_context *context,
                      struct admin_request **requests, size_t count)
 {
-    const struct status_report *report = sample(context->app, requests[0]);
+    const struct status_report *report = sample(context, requests[0]);
     struct op_call *call = &requests[0]->call;
     struct diag diag;
 
@@ -100,7 +107,7 @@ static void run_json(const struct op_context *context,
 static void run_metrics(const struct op_context *context,
                         struct admin_request **requests, size_t count)
 {
-    const struct status_report *report = sample(context->app, requests[0]);
+    const struct status_report *report = sample(context, requests[0]);
     struct exposition e = {.count = 0};
 
     (void)count;

@@ -5,7 +5,6 @@
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "front/http/access.h"
-#include "front/http/renamed.h"
 #include "front/http/routes.h"
 #include "front/http/ticket.h"
 
@@ -242,16 +241,6 @@ static enum status open_reader(struct application *app,
     return status;
 }
 
-static void fail(struct application *app, struct admin_request *request,
-                 const char *topic, const struct diag *diag)
-{
-    const char *projection = read_model_topic_projection(topic);
-
-    if (diag->status != STATUS_USAGE || projection == NULL ||
-        !admin_renamed_refuse(app, request, projection))
-        admin_fail(request, diag);
-}
-
 static void run_page(const struct op_context *context,
                      struct admin_request **requests, size_t count)
 {
@@ -263,10 +252,7 @@ static void run_page(const struct op_context *context,
     if (status == STATUS_OK)
         status = op_events_page(&requests[0]->call, context->app, reader,
                                 &diag);
-    if (status == STATUS_OK)
-        admin_finish(requests[0], status, &diag);
-    else
-        fail(context->app, requests[0], reader.topic, &diag);
+    admin_finish(requests[0], status, &diag);
 }
 
 /* Without an initial event id, a browser that reconnects before the first event
@@ -316,7 +302,7 @@ static void open_stream(struct application *app, struct admin_request *request)
         admin_set_header(request, "Moontide-Archived", "true");
     stream->opened = status == STATUS_OK;
     if (!stream->opened)
-        fail(app, request, stream->reader.topic, &diag);
+        admin_fail(request, &diag);
 }
 
 static void schedule(struct admin_request *request, int64_t cost)

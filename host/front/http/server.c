@@ -63,6 +63,7 @@ struct server {
     const struct admin_settings *admin;
     struct log log;
     struct admin_routes routes;
+    struct admin_followers followers;
     struct admin_pool *pool;
     struct admin_history *history;
     struct MHD_Daemon *daemon;
@@ -556,6 +557,8 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
         .admin = &settings->admin,
         .log = {stderr, settings->log_level, settings->log_format, &clock,
                 NULL},
+        .followers = {.host = options->shared,
+                      .texts.mutex = PTHREAD_MUTEX_INITIALIZER},
         .done_fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC),
     };
     enum status status;
@@ -567,9 +570,10 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
     if (options->quiet && server.log.level < LOG_WARN)
         server.log.level = LOG_WARN;
     admin_routes_build(&server.routes);
-    status = admin_pool_open(options, server.done_fd, &server.pool, diag);
+    status = admin_pool_open(options, &server.followers, server.done_fd,
+                             &server.pool, diag);
     if (status == STATUS_OK && options->unavailable == NULL)
-        status = admin_history_open(options,
+        status = admin_history_open(options, &server.followers,
                                     admin_pool_connections(server.pool),
                                     &server.history, diag);
     if (status == STATUS_OK)
@@ -582,6 +586,7 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
     }
     admin_history_close(server.history);
     admin_pool_close(server.pool);
+    admin_texts_free(&server.followers.texts);
     admin_linger_close(&server.linger);
     arena_free(&server.routes.arena);
     buffer_free(&server.certificate);

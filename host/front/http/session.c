@@ -4,8 +4,6 @@
 #include "app/call_connection.h"
 #include "app/table_sources.h"
 
-#include <sched.h>
-
 void admin_session_release(struct admin_session *session)
 {
     admin_connections_return(session->connections, &session->loan,
@@ -18,57 +16,9 @@ void admin_session_disconnect(struct admin_session *session)
     application_disconnect(&session->app);
 }
 
-static enum status load(struct admin_session *session, int fd,
-                        const struct script_place *place, struct diag *diag)
-{
-    struct buffer bundle = BUFFER_EMPTY;
-    struct script *script = NULL;
-    enum status status = script_store_read(fd, place, &bundle, diag);
-
-    /* With a connection, loading reads the database. An outage must not keep
-     * the scripts from the routes that need none. */
-    if (session->lost ||
-        (session->connections != NULL && session->loan.connection == NULL))
-        admin_session_disconnect(session);
-    if (status == STATUS_OK)
-        status = application_script(&session->app, buffer_text(&bundle),
-                                    &script, diag);
-    buffer_free(&bundle);
-    session->lost |= status == STATUS_LOST || status == STATUS_UNAVAILABLE;
-    if (status != STATUS_OK)
-        return status;
-    script_close(session->app.script);
-    session->app.script = script;
-    script_watch(script, session->slot);
-    return STATUS_OK;
-}
-
-/* Loads the live scripts. If a reload discards the version that is being read,
- * the next version is read. */
-static enum status follow_scripts(struct admin_session *session,
-                                  const struct admin_options *options,
-                                  struct diag *diag)
-{
-    struct admin_shared *shared = options->shared;
-    unsigned generation;
-
-    while ((generation = shared->generation) != session->generation) {
-        const struct script_place place = shared->scripts;
-
-        atomic_thread_fence(memory_order_acquire);
-        if (generation % 2 != 0 || generation != shared->generation)
-            sched_yield();
-        else if (load(session, options->scripts_fd, &place, diag) == STATUS_OK)
-            session->generation = generation;
-        else if (generation == shared->generation)
-            return diag->status;
-    }
-    return STATUS_OK;
-}
-
-enum status admin_session_load(struct admin_session *session,
-                               const struct admin_options *options,
-                               struct diag *diag)
+static enum status open_app(struct admin_session *session,
+                            const struct admin_options *options,
+                            struct diag *diag)
 {
     struct application *app = &session->app;
     enum status status = STATUS_OK;
@@ -78,8 +28,7 @@ enum status admin_session_load(struct admin_session *session,
     app->telemetry = options->telemetry;
     if (options->quiet && app->log.level < LOG_WARN)
         app->log.level = LOG_WARN;
-    return status == STATUS_OK ? follow_scripts(session, options, diag)
-                               : status;
+    return status;
 }
 
 static enum status borrow(struct admin_session *session, unsigned needs,
@@ -127,19 +76,58 @@ static enum status reach(struct admin_session *session, struct diag *diag)
     return status;
 }
 
+static enum status follow(struct admin_session *session, struct diag *diag)
+{
+    const bool due = admin_follow_is_due(&session->follower, &session->app);
+    enum status status = reach(session, diag);
+
+    if (status != STATUS_OK || !due)
+        return status;
+    status = admin_follow(&session->follower, &session->app, diag);
+    session->lost = status == STATUS_LOST || status == STATUS_UNAVAILABLE;
+    return status;
+}
+
 enum status admin_session_refresh(struct admin_session *session,
                                   const struct admin_options *options,
                                   struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    const bool was_open = session->app.db != NULL && !session->lost;
+    enum status status = open_app(session, options, diag);
 
-    /* A reload without a connection would close a busy thread's sources. */
-    if (session->app.db != NULL && !session->lost && !session->rested)
-        status = reach(session, diag);
-    session->rested = false;
     if (status == STATUS_OK)
-        status = admin_session_load(session, options, diag);
-    return status == STATUS_OK ? reach(session, diag) : status;
+        status = follow(session, diag);
+    if (status != STATUS_LOST || !was_open)
+        return status;
+    admin_session_release(session); /* it may have been closed while idle */
+    return follow(session, diag);
+}
+
+enum status admin_session_load(struct admin_session *session,
+                               const struct admin_options *options,
+                               struct diag *diag)
+{
+    struct application *app = &session->app;
+    enum status status = open_app(session, options, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    (void)admin_follow_is_due(&session->follower, app);
+    if (!admin_follow_host(&session->follower, app))
+        status = admin_session_refresh(session, options, diag);
+    admin_session_disconnect(session);
+    return app->script != NULL ? STATUS_OK : status;
+}
+
+void admin_session_preload(struct admin_session *session,
+                           const struct admin_options *options,
+                           const char *digest)
+{
+    struct diag ignored;
+
+    if (open_app(session, options, &ignored) == STATUS_OK &&
+        reach(session, &ignored) == STATUS_OK)
+        admin_follow_preload(&session->follower, &session->app, digest);
 }
 
 void admin_session_rest(struct admin_session *session)
@@ -150,11 +138,11 @@ void admin_session_rest(struct admin_session *session)
         return;
     table_sources_rest(app);
     call_connection_rest(app, 0);
-    session->rested = true;
 }
 
 void admin_session_close(struct admin_session *session)
 {
+    admin_follow_free(&session->follower);
     if (session->app.settings != NULL)
         application_close(&session->app);
 }

@@ -1,19 +1,17 @@
 /*
  * Session -- the database handle and the scripts of one pool thread. Both
- * are opened on first use. Scripts come from the supervisor, never from disk.
+ * are opened on first use. The scripts are the current release, never files.
  */
 #ifndef HOST_FRONT_HTTP_SESSION_H
 #define HOST_FRONT_HTTP_SESSION_H
 
-#include "app/application.h"
-#include "app/ipc/listen.h"
 #include "front/http/connections.h"
+#include "front/http/follow.h"
 
 struct admin_options {
     const struct settings *settings;
     struct admin_shared *shared;
     struct telemetry telemetry;
-    int scripts_fd; /* descriptor of the script store */
     int listen_fd;
     int stop_fd;      /* becomes readable to stop the server */
     pid_t supervisor; /* 0: none */
@@ -22,27 +20,31 @@ struct admin_options {
     const char *unavailable;
 };
 
-/** Starts as all zero, apart from `slot`, `connections` and `no_wait`. */
+/** Starts as all zero, apart from `follower`, `connections` and `no_wait`. */
 struct admin_session {
     struct application app;
-    struct attempt_slot *slot;
+    struct admin_follower follower;
     struct admin_connections *connections; /* NULL: the thread keeps its own */
     struct admin_loan loan;
     unsigned era; /* of the server that `app` has read from; 0: unknown */
-    unsigned generation;
-    bool rested;  /* no batch has run since admin_session_rest */
     bool no_wait; /* see APPLICATION_NO_WAIT */
     bool lost;    /* the connection must be reopened */
 };
 
-/** Switches to the live scripts, if that is necessary. */
+/** Like admin_session_refresh, but it connects only for a text that the server
+ * lacks. It keeps the former release if that fails. */
 enum status admin_session_load(struct admin_session *session,
                                const struct admin_options *options,
                                struct diag *diag) MUST_CHECK;
-/** Connects and switches to the live scripts, if either is necessary. */
+/** Connects and switches to the current release, if either is necessary. See
+ * follower.unloaded. */
 enum status admin_session_refresh(struct admin_session *session,
                                   const struct admin_options *options,
                                   struct diag *diag) MUST_CHECK;
+/** Connects for admin_follow_preload. */
+void admin_session_preload(struct admin_session *session,
+                           const struct admin_options *options,
+                           const char *digest);
 /** Returns a shared connection. Call it after each refresh, even a failed one.
  */
 void admin_session_release(struct admin_session *session);

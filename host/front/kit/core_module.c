@@ -138,15 +138,17 @@ void core_module_event(lua_State *L, struct append_event *event)
 
 /* --- host methods --------------------------------------------------------- */
 
-/* core.host(configuration, folder[, late[, database]]) -> host */
+/* core.host(configuration, folder[, late[, database[, bundle]]]) -> host */
 static int core_host(lua_State *L)
 {
     const char *app_dir = luaL_checkstring(L, 2);
     bool late = lua_toboolean(L, 3) != 0;
     struct test_database *database = core_database_at(L, 4);
+    struct text bundle = TEXT_NONE;
     struct diag diag;
     struct box *box;
 
+    bundle.data = luaL_optlstring(L, 5, NULL, &bundle.len);
     luaL_checktype(L, 1, LUA_TTABLE);
     box = lua_newuserdata(L, sizeof(*box));
     *box = (struct box){.database = LUA_NOREF};
@@ -156,8 +158,8 @@ static int core_host(lua_State *L)
         lua_pushvalue(L, 4);
         box->database = luaL_ref(L, LUA_REGISTRYINDEX);
     }
-    if (test_host_open(L, 1, app_dir, late, database, &box->host, &diag) !=
-        STATUS_OK)
+    if (test_host_open(L, 1, app_dir, late, database, bundle, &box->host,
+                       &diag) != STATUS_OK)
         return raise_diag(L, &diag);
     return 1;
 }

@@ -43,7 +43,7 @@ static enum status insert_row(lua_State *L, struct db *db,
     for (size_t i = 0; i < table->ncolumns; i++) {
         const struct db_shape_column *column = &table->columns[i];
 
-        if (is_generated(L, column->name))
+        if (is_generated(L, db_shape_stored(column)))
             continue;
         row[count] = db_null();
         for (lua_pushnil(L); lua_next(L, 3) != 0; lua_pop(L, 1))
@@ -215,9 +215,12 @@ static enum status apply(struct attempt *a, const struct declaration *d,
                          struct failure *failure, struct diag *diag)
 {
     const struct consumer_env env = declared_consumer_env(a->app);
+    struct handler_reads *reads = a->app->reads;
     struct declared_consumer c;
     enum status status;
 
+    /* The letter brings its read models, so there is nothing to wait for. */
+    a->app->reads = NULL;
     declared_consumer_init(&c, a->app, &env, d);
     /* Remove the gate: mocked HTTP calls never suspend the listener. */
     if (c.listener != NULL)
@@ -226,6 +229,7 @@ static enum status apply(struct attempt *a, const struct declaration *d,
     for (size_t i = 0; status == STATUS_OK && i < a->count; i++)
         status = apply_unit(a, &c, &a->units[i], failure, diag);
     declared_consumer_free(&c);
+    a->app->reads = reads;
     arena_free(&a->arena);
     return status;
 }

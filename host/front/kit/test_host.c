@@ -2,7 +2,6 @@
 
 #include "app/command/emit.h"
 #include "app/deploy/apply/deploy_tables.h"
-#include "app/deploy/apply/plan_apply.h"
 #include "base/memory.h"
 #include "front/features.h"
 #include "front/kit/test_http.h"
@@ -11,18 +10,19 @@
 #include "front/kit/test_source.h"
 #include "front/kit/test_trace.h"
 #include "model/empty_lists.h"
+#include "run/host/start.h"
 
 /* The tables exist already, because a spec may append before the host starts.
- */
+ * A changed projection halts, so that a spec can rebuild it. */
 static enum status start(struct test_host *host, struct diag *diag)
 {
-    struct application *app = &host->app;
-    struct deployment deployment = {
-        .app = app, .script = app->script, .has_tables = true};
-    enum status status = plan_apply(&deployment, diag);
+    const volatile sig_atomic_t stop = 0;
 
-    return status == STATUS_OK ? host_open(app, NULL, &host->host, diag)
-                               : status;
+    return start_host(&(struct start){.stop = &stop,
+                                      .insists = true,
+                                      .has_tables = true,
+                                      .accepts = RELEASE_ACCEPTS_HALTS},
+                      &host->app, NULL, &host->host, diag);
 }
 
 static enum status reach(struct test_host *host, struct test_database *database,
@@ -47,7 +47,8 @@ static void close_application(struct test_host *host)
 
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            bool late, struct test_database *database,
-                           struct test_host **host_out, struct diag *diag)
+                           struct text bundle, struct test_host **host_out,
+                           struct diag *diag)
 {
     struct test_host *host = mem_alloc(sizeof(*host));
     enum status status;
@@ -60,7 +61,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     host->settings.inputs.in_spec = true;
     test_mock_connect(L, &host->settings.inputs);
     test_probe_connect(L, host->settings.app_dir, &host->settings.inputs);
-    status = application_load(&host->settings, APPLICATION_SCRIPTS, TEXT_NONE,
+    status = application_load(&host->settings, APPLICATION_SCRIPTS, bundle,
                               &host->app, diag);
     if (status != STATUS_OK)
         goto fail_application;

@@ -25,11 +25,12 @@ struct test_host {
  * Opens the application in `app_dir` with the configuration table at stack
  * index `index`. With `late`, the host opens on the first run; opening
  * registers the consumers and retries halted ones. `database` is NULL, or the
- * configuration's database, which must outlive the host.
+ * configuration's database, which must outlive the host. `bundle` replaces the
+ * files on disk, unless it is TEXT_NONE.
  */
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            bool late, struct test_database *database,
-                           struct test_host **host,
+                           struct text bundle, struct test_host **host,
                            struct diag *diag) MUST_CHECK;
 void test_host_close(struct test_host *host); /* NULL is allowed */
 

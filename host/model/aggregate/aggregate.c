@@ -374,7 +374,7 @@ static enum status excuse_closed(struct dispatch *d, struct diag *diag)
                                    &d->closed, diag);
     if (status != STATUS_OK || !d->closed)
         return status != STATUS_OK ? status : STATUS_FAILED;
-    d->failure->waits = d->outcome->outdated = false;
+    d->failure->waits = false;
     return event_stream_ends(store, d->db, type, &d->command->id, 1, &d->last,
                              diag);
 }

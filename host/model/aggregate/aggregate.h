@@ -29,6 +29,7 @@ struct aggregates_options {
     size_t count;
     const struct event_types *types;
     struct handler handler;
+    const char *application, *release; /* the digest of these scripts */
     const char *dialect;
     const struct names *names;
     struct event_store *store;
@@ -123,8 +124,7 @@ struct aggregate_outcome {
     struct uuid command_id;
     bool repeated; /* the command ran before; nothing was written */
     bool rejected;
-    bool invalid;  /* FAILED because the arguments are invalid */
-    bool outdated; /* FAILED at a type that only later scripts apply */
+    bool invalid; /* FAILED because the arguments are invalid */
     bool closed; /* REFUSED because the stream is closed; nothing was written */
     struct text reason;  /* rejected: readable text */
     struct text details; /* if rejected: JSON; .data is NULL if absent */

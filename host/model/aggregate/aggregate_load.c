@@ -20,7 +20,7 @@
 #include "model/aggregate/aggregate_parts.h"
 
 #include "base/sizes.h"
-#include "model/aggregate/applied_types.h"
+#include "engine/rows/release_row.h"
 #include "model/aggregate/snapshot.h"
 #include "model/tags/tag_selection.h"
 #include "store/topic/events/event_stream.h"
@@ -229,26 +229,25 @@ static void name_event(const struct dispatch *d, const struct message *message)
                 message->revision, message->position);
 }
 
-/* During a rolling deployment, a handler waits for the scripts that know the
- * event. */
+/* The current release may have written the event, so a handler of a former
+ * release waits for its worker's switch. */
 static enum status explain_failure(const struct dispatch *d,
                                    const struct message *message,
                                    struct diag *diag)
 {
     const struct aggregates_options *options = &d->aggregates->options;
-    const struct state_table state = state_table_of(d->db, options->names);
-    bool later = false;
+    struct release_head head = {.current.number = 0};
     enum status status = STATUS_OK;
 
     name_event(d, message);
-    if (!declaration_reads(d->declaration, message->type))
-        status = applied_types_is_later(&state, d->declaration, message->type,
-                                        &later, diag);
-    if (later)
-        failure_add(d->failure, "; the scripts that were deployed last have "
-                                "one, so update this host's");
-    d->failure->waits |= later;
-    d->outcome->outdated = later;
+    if (options->effects != NULL)
+        status = release_read_head(
+            &(struct releases){d->db, options->application}, &head, diag);
+    if (head.current.number > 0 &&
+        strcmp(head.current.digest, options->release) != 0) {
+        failure_add(d->failure, "; another release was deployed meanwhile");
+        d->failure->waits = true;
+    }
     return status == STATUS_OK ? STATUS_FAILED : status;
 }
 

@@ -62,18 +62,3 @@ enum status applied_types_write(const struct state_table *state,
     arena_free(&arena);
     return status;
 }
-
-enum status applied_types_is_later(const struct state_table *state,
-                                   const struct declaration *d,
-                                   struct text type, bool *later,
-                                   struct diag *diag)
-{
-    struct arena arena = ARENA_EMPTY;
-    const char *value = NULL;
-    enum status status = state_table_get(
-        state, KIND, d->name, arena_string(&arena, type), &arena, &value, diag);
-
-    *later = value != NULL;
-    arena_free(&arena);
-    return status;
-}

@@ -1,7 +1,6 @@
 /*
  * Applied types -- the event types that the aggregates of the last deployment
- * apply. Older scripts wait at an event that only those know, and a plan finds
- * a lost `apply` function.
+ * apply, so that a plan finds a lost `apply` function.
  */
 #ifndef HOST_MODEL_AGGREGATE_APPLIED_TYPES_H
 #define HOST_MODEL_AGGREGATE_APPLIED_TYPES_H
@@ -19,11 +18,5 @@ enum status applied_types_read(const struct state_table *state,
 enum status applied_types_write(const struct state_table *state,
                                 const struct declaration *aggregates,
                                 size_t count, struct diag *diag) MUST_CHECK;
-
-/** Sets *later if the last deployment applies the type. */
-enum status applied_types_is_later(const struct state_table *state,
-                                   const struct declaration *declaration,
-                                   struct text type, bool *later,
-                                   struct diag *diag) MUST_CHECK;
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/refusal.h"
 #include "engine/rows/deadline.h"
 #include "engine/rows/delivery_name.h"
+#include "model/aggregate/aggregate_state.h"
 #include "model/cause.h"
 #include "model/effect/chain_watch.h"
 #include "model/effect/command_emit.h"
@@ -252,14 +253,15 @@ enum applier_sharing effects_sharing(const struct effects *effects,
     const unsigned can = db_abilities(effects->options.db);
 
     /* Another member's failure would repeat what a library has sent. */
-    if (effects->options.unconfined || handler_sql_needs_own(sql))
+    if (effects->options.unconfined ||
+        handler_sql_sharing(sql) == APPLIER_ALONE)
         return APPLIER_ALONE;
     /* A counter is often locked, and a group does not wait. */
     if (effects->ever_any && (can & DB_CAN_MANY_HOSTS) != 0 &&
         (can & DB_CAN_SEQUENCE) == 0)
         return APPLIER_ALONE;
-    if (handler_sql_sees_results(sql))
-        return APPLIER_QUERIES;
+    if (handler_sql_sharing(sql) == APPLIER_APART)
+        return APPLIER_APART;
     return effects->ever_any ? APPLIER_SHARES_LAST : APPLIER_SHARES;
 }
 
@@ -645,6 +647,42 @@ enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
     failure_set(failure, false, "tags", "%s", diag->message);
     failure->waits = true;
     return STATUS_FAILED;
+}
+
+enum status effects_state(struct effects *effects, struct handler_sql *sql,
+                          struct text aggregate, struct text id,
+                          struct text *json, struct diag *diag)
+{
+    const struct aggregates_options *options = &effects->options.aggregates;
+    const struct declaration *declaration = NULL;
+    struct aggregate_state state = {.json = TEXT_NONE};
+    enum status status = aggregate_find(options->declarations, options->count,
+                                        aggregate, &declaration, diag);
+
+    if (status == STATUS_OK && declaration->by_tags)
+        status = diag_set(diag, STATUS_USAGE,
+                          "'%s' is a decision, which has no stream",
+                          declaration->name);
+    if (status == STATUS_OK)
+        status = aggregate_check_id(id, diag);
+    if (status == STATUS_OK && effects->aggregates == NULL)
+        status = aggregates_open(options, &effects->aggregates, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = handler_sql_before_read(sql, diag);
+    aggregates_reset(effects->aggregates);
+    arena_reset(&effects->outcome);
+    if (status == STATUS_OK)
+        status = aggregate_state_read(effects->aggregates, effects->options.db,
+                                      declaration, id, &effects->outcome,
+                                      &state, diag);
+    *json = state.json;
+    return handler_sql_other_done(sql, status, diag);
+}
+
+bool effects_have_appended(const struct effects *effects)
+{
+    return effects->appended || read_ahead_has_appended(effects->ahead);
 }
 
 static enum status send_typed(struct effects *effects, struct diag *diag)

@@ -15,6 +15,7 @@
 #include "model/aggregate/aggregate.h"
 #include "model/effect/effect_ids.h"
 #include "model/effect/guess.h"
+#include "model/effect/model_wait.h"
 #include "model/outgoing.h"
 #include "model/typed/typed_store.h"
 #include "store/topic/events/capture.h"
@@ -56,6 +57,7 @@ struct effects_options {
     bool calls_services;   /* http.allow is set */
     struct aggregates_options aggregates;
     struct outgoing_stage outgoing;
+    struct model_wait models;
     struct db *db;
     /* The connection, or NULL, at any later time of the script's life. */
     struct db *const *later_db;
@@ -158,6 +160,15 @@ enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
                              struct aggregate_outcome *outcome,
                              struct failure *failure,
                              struct diag *diag) MUST_CHECK;
+
+/** Reads an aggregate as the running call's next command would. The JSON lives
+ * until the next command, and is TEXT_NONE if the stream has no events. */
+enum status effects_state(struct effects *effects, struct handler_sql *sql,
+                          struct text aggregate, struct text id,
+                          struct text *json, struct diag *diag) MUST_CHECK;
+
+/** Whether the batch has sent events of commands. */
+bool effects_have_appended(const struct effects *effects);
 
 struct read_ahead *effects_read_ahead(const struct effects *effects);
 

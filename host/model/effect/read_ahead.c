@@ -15,8 +15,9 @@
 
 struct model {
     struct text state;
-    size_t call; /* the last call that read it */
-    int uses;    /* by that call */
+    struct model_test *test; /* or NULL */
+    size_t call;             /* the last call that read it */
+    int uses;                /* by that call */
 };
 
 struct read_ahead {
@@ -87,6 +88,18 @@ bool read_ahead_is_lone(const struct read_ahead *r)
 bool read_ahead_has_commands(const struct read_ahead *r)
 {
     return r->commands.count > r->commands.written;
+}
+
+bool read_ahead_has_appended(const struct read_ahead *r)
+{
+    return r->appended;
+}
+
+int64_t read_ahead_horizon(const struct read_ahead *r)
+{
+    return r->batch.count > 0
+               ? r->batch.units[r->batch.count - 1].message->position
+               : 0;
 }
 
 static struct handler_commands count_commands(const void *self)
@@ -198,6 +211,7 @@ static size_t most_keys(const struct read_ahead *r)
 
 struct reading {
     struct read_ahead *r;
+    const struct read_ahead_model *wanted;
     const char *table;
     struct text *states;
     bool *skipped;
@@ -209,6 +223,7 @@ static struct text key_of(const struct reading *reading, struct text key)
     struct buffer *joined = &reading->r->key;
 
     buffer_clear(joined);
+    buffer_append_char(joined, reading->wanted->wait != NULL ? 'w' : '-');
     buffer_append(joined, reading->table, strlen(reading->table) + 1);
     buffer_append_text(joined, key);
     return buffer_text(joined);
@@ -248,7 +263,9 @@ static enum status read_models(struct reading *reading,
         .wanted = lacks_model,
         .arg = reading,
         .most = guess_credit_rows(account, SIZE(READ_AHEAD_KEYS))};
-    enum status status;
+    const struct model_wait *wait = reading->wanted->wait;
+    struct model_test *test = NULL;
+    enum status status = STATUS_OK;
 
     if (r->arena.used >= SIZE(READ_AHEAD_BYTES))
         forget_models(r);
@@ -256,8 +273,12 @@ static enum status read_models(struct reading *reading,
     reading->states = arena_alloc_zero(&r->scratch,
                                        g.count * sizeof(struct text));
     reading->skipped = arena_alloc_zero(&r->scratch, g.count);
-    status = db_lookup(r->db, &table, g.ids, g.count, take_model, reading,
-                       diag);
+    if (wait != NULL)
+        status = wait->ops->queue(wait->self, reading->wanted->read, g.ids,
+                                  g.count, &r->arena, &test, diag);
+    if (status == STATUS_OK)
+        status = db_lookup(r->db, &table, g.ids, g.count, take_model, reading,
+                           diag);
     guess_credit_read(account, ROW_BYTES + reading->states->len,
                       ROW_BYTES * g.count + reading->bytes, g.count);
     for (size_t i = 0; status == STATUS_OK && i < g.count; i++) {
@@ -267,24 +288,26 @@ static enum status read_models(struct reading *reading,
         if (reading->skipped[i])
             continue;
         r->models = arena_grow(&r->arena, r->models, count, sizeof(*r->models));
-        r->models[count] = (struct model){.state = reading->states[i]};
+        r->models[count] = (struct model){.state = reading->states[i],
+                                          .test = test};
         map_put(&r->places, arena_copy(&r->arena, key_of(reading, g.ids[i])),
                 (int64_t)count, &added);
     }
     return status;
 }
 
-enum status read_ahead_model(struct read_ahead *r, const char *table,
-                             struct text key, struct text *state, bool *done,
+enum status read_ahead_model(struct read_ahead *r, struct read_ahead_model *m,
                              struct diag *diag)
 {
-    struct reading reading = {.r = r, .table = table};
+    const char *table = m->read->projection->table;
+    const struct text key = m->read->key;
+    struct reading reading = {.r = r, .wanted = m, .table = table};
     struct guess_account *account;
     struct model *model;
     int64_t place;
     enum status status;
 
-    *done = false;
+    m->done = false;
     if (!applies(r) || key.len == 0 || key.len > MESSAGE_KEY_MAX)
         return STATUS_OK;
     status = handler_sql_ahead(r->sql, diag);
@@ -304,8 +327,9 @@ enum status read_ahead_model(struct read_ahead *r, const char *table,
     }
     model = &r->models[place];
     model->uses = model->call == r->call ? model->uses + 1 : 1;
-    *done = model->uses <= (r->unconfined ? 1 : USES_MAX);
-    *state = model->state;
+    m->done = model->uses <= (r->unconfined ? 1 : USES_MAX);
+    m->state = model->state;
+    m->test = model->test;
     model->call = r->call;
     return STATUS_OK;
 }

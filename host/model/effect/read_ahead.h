@@ -14,6 +14,7 @@
 
 #include "model/aggregate/aggregate.h"
 #include "model/effect/guess.h"
+#include "model/effect/model_wait.h"
 #include "model/sql/handler_sql.h"
 
 struct read_ahead;
@@ -29,11 +30,19 @@ void read_ahead_begin(struct read_ahead *r, struct handler_sql *sql,
 void read_ahead_call(struct read_ahead *r, size_t unit);
 void read_ahead_undo(struct read_ahead *r);
 
-/** Sets *done and *state, which is TEXT_NONE without a row and lives until the
- * next call of this module. Otherwise the caller must query the table. */
-enum status read_ahead_model(struct read_ahead *r, const char *table,
-                             struct text key, struct text *state, bool *done,
+struct read_ahead_model {
+    const struct model_wait *wait; /* NULL: the row needs no test */
+    const struct model_read *read;
+    /* The results live until the next call of this module. */
+    bool done;         /* otherwise the caller must query the table */
+    struct text state; /* TEXT_NONE without a row */
+    struct model_test *test;
+};
+
+enum status read_ahead_model(struct read_ahead *r, struct read_ahead_model *m,
                              struct diag *diag) MUST_CHECK;
+/** The highest position among the batch's messages. */
+int64_t read_ahead_horizon(const struct read_ahead *r);
 
 /** Sets *done, and is otherwise like dispatch_buffer_add and
  * dispatch_buffer_preview. `delivery` may be NULL. */
@@ -61,6 +70,7 @@ bool read_ahead_retract(struct read_ahead *r);
 /** Whether the batch has one message. */
 bool read_ahead_is_lone(const struct read_ahead *r);
 bool read_ahead_has_commands(const struct read_ahead *r);
+bool read_ahead_has_appended(const struct read_ahead *r);
 /** Writes the remaining commands. *appended tells whether any command of the
  * batch had events. */
 enum status read_ahead_finish(struct read_ahead *r, bool *appended,

@@ -37,6 +37,7 @@ struct caller {
     bool needs_isolation; /* the last admitted unit needs its own transaction */
     bool closed;          /* the rest of the batch is left out */
     bool suspended;
+    bool has_called, lacks;
     int64_t rate_at, delay;
 };
 
@@ -78,6 +79,8 @@ static void judge(void *self, const struct unit *unit,
     struct caller *c = self;
     struct entry *e = c->running;
 
+    c->has_called |= c->fresh.reached > 0;
+    c->lacks |= e != NULL ? e->journal.lacks : c->fresh.lacks;
     if (e == NULL && c->fresh.reached > 0) {
         c->entries = mem_grow(c->entries, c->count + 1, sizeof(*e));
         e = &c->entries[c->count++];
@@ -155,6 +158,19 @@ void caller_free(struct caller *c)
 bool caller_is_suspended(const struct caller *c)
 {
     return c->suspended;
+}
+
+bool caller_has_called(const struct caller *c)
+{
+    return c->has_called;
+}
+
+bool caller_take_lack(struct caller *c)
+{
+    const bool lacks = c->lacks && !c->suspended;
+
+    c->lacks &= !lacks;
+    return lacks;
 }
 
 int64_t caller_delay(const struct caller *c)

@@ -25,6 +25,11 @@ enum status caller_step(struct caller *caller, struct consumer *consumer,
 
 /** Whether a batch is suspended. */
 bool caller_is_suspended(const struct caller *caller);
+/** Whether any of its handlers has reached ctx:http. */
+bool caller_has_called(const struct caller *caller);
+/** Returns true once after a batch in which this host could not make a call;
+ * see FAILURE_CONFIG. */
+bool caller_take_lack(struct caller *caller);
 /** Microseconds until the rate limit lets a waiting message start, or 0 if no
  * message waits. */
 int64_t caller_delay(const struct caller *caller);

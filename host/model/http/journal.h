@@ -24,6 +24,7 @@ struct journal {
     bool suspended; /* the last run ended in a new call */
     bool alone;     /* the current run has its own transaction */
     bool blocks;    /* a run has reached a blocking call */
+    bool lacks;     /* a run has ended with FAILURE_CONFIG */
     int64_t *times; /* results of ctx:now() */
     size_t ntimes, next_time;
     struct call_store *store; /* may be NULL */
@@ -96,9 +97,9 @@ enum status journal_keys(struct journal *journal,
 
 /** Finds or starts the next call, with its idempotency key; the journal owns
  * *transfer. Unless the call blocks and the run is alone, a new call sets
- * journal->suspended. INVALID: the call is refused. REFUSED: it differs from
- * the previous run's. PERMANENT: a retry could repeat an effect under another
- * key. */
+ * journal->suspended. INVALID, CONFIG: see http_client_start. REFUSED: it
+ * differs from the previous run's. PERMANENT: a retry could repeat an effect
+ * under another key. */
 enum status journal_call(struct journal *journal, struct http_client *client,
                          const struct http_request *request,
                          const struct journal_site *site,

@@ -13,6 +13,7 @@
 #include "model/projection/projection_delete.h"
 #include "model/projection/projection_slots.h"
 #include "model/projection/projection_unique.h"
+#include "model/projection/read_model_sync.h"
 #include "model/sql/handler_sql.h"
 
 #include <assert.h>
@@ -21,6 +22,7 @@
 struct projection {
     const struct declaration *declaration;
     struct handler handler;
+    const struct names *names;
     struct uuid_source *ids;
     const struct clock *clock;
     struct read_model_table table;
@@ -269,6 +271,20 @@ static enum status projection_apply(void *self, struct db *db, size_t unit,
 
 /* --- finish: write the changes in bulk ------------------------------------ */
 
+/* A merged change counts as rebuilt only if all of its causes do. */
+static const struct message *message_of(const struct projection *p,
+                                        const struct projection_slot *slot,
+                                        size_t cause)
+{
+    if (!message_is_rebuilt(p->units[cause].message))
+        return p->units[cause].message;
+    for (size_t u = slot->last_unit; u != PROJECTION_NO_UNIT;
+         u = p->unit_prev[u])
+        if (!message_is_rebuilt(p->units[u].message))
+            return p->units[u].message;
+    return p->units[cause].message;
+}
+
 static enum status slot_row(struct projection *p, size_t number,
                             struct read_model_row *row, struct failure *failure)
 {
@@ -297,7 +313,7 @@ static enum status slot_row(struct projection *p, size_t number,
     if (p->replay_epoch > 0)
         rebuilt_keys_remember(&p->slots.made, slot->key, &row->message_id);
     if (p->topic.on && slot->entry == PROJECTION_TOPIC_NONE)
-        (void)projection_topic_add(&p->topic, cause, p->units[cause].message,
+        (void)projection_topic_add(&p->topic, cause, message_of(p, slot, cause),
                                    row->message_id, slot->key, row->state,
                                    false);
     row->fields = fields;
@@ -318,6 +334,7 @@ static struct projection_delete delete_of(struct projection *p)
         .ids = p->ids,
         .clock = p->clock,
         .arena = &p->arena,
+        .silent = p->replay_epoch > 0,
     };
 }
 
@@ -479,10 +496,33 @@ static enum status projection_sweep(void *self, struct db *db,
                                     struct diag *diag)
 {
     struct projection *p = self;
-    const struct projection_delete delete = delete_of(p);
+    struct projection_delete delete = delete_of(p);
 
+    delete.silent = stale->silent;
     arena_reset(&p->arena);
     return projection_delete_stale(&delete, db, stale, after, more, diag);
+}
+
+static enum status projection_publish(void *self, struct db *db,
+                                      struct buffer *after, bool *more,
+                                      struct diag *diag)
+{
+    struct projection *p = self;
+    struct read_model_sync sync = {.db = db,
+                                   .names = p->names,
+                                   .projection = p->declaration->name,
+                                   .table = p->declaration->table,
+                                   .arena = &p->arena};
+    enum status status;
+
+    arena_reset(&p->arena);
+    sync.through = arena_string(&p->arena, buffer_text(after));
+    status = read_model_sync(&sync, &p->topic.writer, p->ids,
+                             clock_now(p->clock), diag);
+    *more = sync.through != NULL;
+    buffer_clear(after);
+    buffer_append_string(after, *more ? sync.through : "");
+    return status;
 }
 
 static void projection_set_topic(void *self, bool on)
@@ -520,9 +560,14 @@ static enum applier_sharing projection_shares(void *self)
 {
     const struct projection *p = self;
 
-    if (handler_sql_needs_own(p->sql))
-        return APPLIER_ALONE;
-    return handler_sql_sees_results(p->sql) ? APPLIER_QUERIES : APPLIER_SHARES;
+    return handler_sql_sharing(p->sql);
+}
+
+static const char *projection_table(void *self)
+{
+    const struct projection *p = self;
+
+    return p->declaration->table;
 }
 
 static void projection_join(void *self, bool on)
@@ -563,6 +608,8 @@ static const struct applier_ops projection_ops = {
     .use_cache = projection_use_cache,
     .drop_cache = projection_drop_cache,
     .shares = projection_shares,
+    .publish = projection_publish,
+    .table = projection_table,
     .join = projection_join,
     .begin = projection_begin,
     .apply = projection_apply,
@@ -582,6 +629,7 @@ struct projection *projection_new(const struct projection_options *options)
     p->declaration = options->declaration;
     read_model_writer_init(&writer, options->declaration->name, options->names,
                            options->partitions, options->notify);
+    p->names = options->names;
     projection_topic_init(&p->topic, options->declaration, options->cascade,
                           &writer);
     p->handler = options->handler;

@@ -25,7 +25,7 @@ static enum status delete_rows(struct writer *w, bool survivors,
         .ids = o->ids,
         .clock = o->clock,
         .arena = &w->arena,
-        .silent = survivors && !r->recreates,
+        .silent = survivors,
     };
     enum status status = STATUS_OK;
 
@@ -63,12 +63,14 @@ static struct uuid next_id(const struct writer *w)
     return uuid_v7(w->options->ids, clock_now(w->options->clock));
 }
 
-/* Fills a row from a computed state, and adds the state to the topic. */
+/* Fills a row from a computed state, and adds a changed state to the topic. */
 static enum status fill_row(struct writer *w, const struct folded *model,
                             struct read_model_row *row, struct diag *diag)
 {
     const struct declaration *d = w->options->declaration;
     const struct handler *h = &w->options->handler;
+    const struct text stored = w->replacement
+                                   ->stored[model - w->replacement->models];
     const struct message cause = cause_of(buffer_text(&model->metadata),
                                           model->cascade_depth);
     const struct handler_call call = {
@@ -93,24 +95,10 @@ static enum status fill_row(struct writer *w, const struct folded *model,
     if (status != STATUS_OK)
         return diag_set(diag, status, "'%.*s' cannot be stored: %s",
                         TEXT_ARGS(model->key), failure.reason);
-    if (w->topic.on)
+    if (w->topic.on && (stored.data == NULL || !text_equal(stored, row->state)))
         (void)projection_topic_add(&w->topic, 0, &cause, row->message_id,
                                    row->key, row->state, false);
     return STATUS_OK;
-}
-
-static void add_steps(struct writer *w)
-{
-    const struct projection_replacement *r = w->replacement;
-
-    for (size_t i = 0; w->topic.on && i < r->nsteps; i++) {
-        const struct projection_step *step = &r->steps[i];
-        const struct message cause = cause_of(step->metadata,
-                                              step->cascade_depth);
-
-        (void)projection_topic_add(&w->topic, 0, &cause, next_id(w),
-                                   r->models->key, step->state, step->deleted);
-    }
 }
 
 /* Inserts the next chunk of read models, and advances *at. */
@@ -160,7 +148,6 @@ enum status projection_replace(const struct projection_options *options,
     status = delete_rows(&w, false, diag);
     if (status == STATUS_OK)
         status = delete_rows(&w, true, diag);
-    add_steps(&w);
     for (size_t at = 0; status == STATUS_OK && at < replacement->count;)
         status = insert_rows(&w, &at, diag);
     read_model_table_free(&w.table);

@@ -8,22 +8,11 @@
 #include "model/projection/projection.h"
 #include "model/projection/projection_fold.h"
 
-/** A state or a deletion that a key has passed through. */
-struct projection_step {
-    struct text state, metadata;
-    int cascade_depth;
-    bool deleted;
-};
-
 struct projection_replacement {
     const struct folded *models;
     size_t count;
-    /* If false, the topic gets one message per key: the new state, or a
-     * tombstone if the read model no longer exists. If true, there is one key,
-     * and the topic gets a tombstone, then `steps`, then the new state. */
-    bool recreates;
-    const struct projection_step *steps;
-    size_t nsteps;
+    /* The stored states, or TEXT_NONE. The topic gets only changes. */
+    const struct text *stored;
 };
 
 /**

@@ -69,6 +69,8 @@ static enum status find_field(struct search *search, size_t field,
 {
     const struct declaration_field *declared = &search->of->declaration
                                                     ->fields[field];
+    const char *column = db_stored_name(search->db, declared->name,
+                                        declared->scale, search->of->arena);
     struct db_value values[2 * SIZE_DEFAULT(UNIQUE_VALUES)];
     size_t n = 0;
     enum status status = STATUS_OK;
@@ -82,7 +84,7 @@ static enum status find_field(struct search *search, size_t field,
             values[2 * n++ + 1] = db_text_value(rows[i].key);
         }
         if (n == SIZE(UNIQUE_VALUES) || (n > 0 && i + 1 == count)) {
-            status = find_values(search, declared->name, values, n, diag);
+            status = find_values(search, column, values, n, diag);
             n = 0;
         }
     }

@@ -65,12 +65,13 @@ find_field(const struct declaration *declaration, const char *name,
 }
 
 /* SQLite reads an unqualified, quoted name of a missing column as a string. */
-static void print_column(const struct db *db,
-                         const struct declaration_field *field,
+static void print_column(struct query *q, const struct declaration_field *field,
                          struct buffer *sql)
 {
     buffer_append_string(sql, "t.");
-    db_print_name(db, field->name, sql);
+    db_print_name(q->db,
+                  db_stored_name(q->db, field->name, field->scale, &q->arena),
+                  sql);
 }
 
 /* "F=" and "F=null" match an absent field, and also that literal text. */
@@ -96,7 +97,7 @@ static enum status add_comparison(struct query *q,
             return diag->status = STATUS_USAGE;
     }
     if (none) {
-        print_column(q->db, field, &q->sql);
+        print_column(q, field, &q->sql);
         buffer_append_string(&q->sql, " IS NULL");
     }
     if (q->nparams == before) {
@@ -104,7 +105,7 @@ static enum status add_comparison(struct query *q,
         return STATUS_OK;
     }
     buffer_append_string(&q->sql, none ? " OR " : "");
-    print_column(q->db, field, &q->sql);
+    print_column(q, field, &q->sql);
     if (q->nparams == before + 1) {
         buffer_printf(&q->sql, " %s ?", range ? where->compare : "=");
         return STATUS_OK;
@@ -171,14 +172,14 @@ static enum status add_prefix(struct query *q,
                         field->name, declaration_field_word(field->type));
     if (!text_utf8_valid(text_of(prefix)))
         return diag_set(diag, STATUS_USAGE, "the prefix is not valid UTF-8");
-    print_column(q->db, field, &q->sql);
+    print_column(q, field, &q->sql);
     buffer_append_string(&q->sql, " >= ?");
     add_param(q, db_string(prefix));
     after = text_after(prefix, (db_abilities(q->db) & DB_SORTS_UTF16) != 0,
                        &q->arena);
     if (after != NULL) {
         buffer_append_string(&q->sql, " AND ");
-        print_column(q->db, field, &q->sql);
+        print_column(q, field, &q->sql);
         buffer_append_string(&q->sql, " < ?");
         add_param(q, db_string(after));
     }
@@ -242,7 +243,7 @@ static enum status add_cursor(struct query *q, struct diag *diag)
         if (request->after_value != NULL &&
             add_value(q, field, request->after_value, diag) != STATUS_OK)
             return diag_wrap(diag, "cursor");
-        print_column(q->db, field, &name);
+        print_column(q, field, &name);
     }
     buffer_append_string(sql, request->nwhere > 0 || request->key != NULL
                                   ? " AND ("
@@ -264,10 +265,10 @@ static enum status add_cursor(struct query *q, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status add_order(const struct db *db,
-                             const struct read_model_request *request,
-                             struct buffer *sql, struct diag *diag)
+static enum status add_order(struct query *q, struct diag *diag)
 {
+    const struct read_model_request *request = q->request;
+    struct buffer *sql = &q->sql;
     const char *order = request->order != NULL ? request->order : "key";
     bool falling = order[0] == '-';
     const struct declaration_field *field;
@@ -279,10 +280,10 @@ static enum status add_order(const struct db *db,
         if (field == NULL)
             return STATUS_USAGE;
         if (request->paged && field->optional) {
-            print_column(db, field, sql);
+            print_column(q, field, sql);
             buffer_append_string(sql, " IS NULL, ");
         }
-        print_column(db, field, sql);
+        print_column(q, field, sql);
         buffer_append_string(sql, falling ? " DESC, " : ", ");
         falling = false;
     }
@@ -401,7 +402,7 @@ enum status read_model_read(struct db *db,
     if (status == STATUS_OK && request->after_key != NULL)
         status = add_cursor(&q, diag);
     if (status == STATUS_OK)
-        status = add_order(db, request, &q.sql, diag);
+        status = add_order(&q, diag);
     if (request->limit > 0) {
         buffer_append_string(&q.sql, " LIMIT ?");
         add_param(&q, db_integer(request->limit));

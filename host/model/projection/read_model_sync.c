@@ -4,6 +4,7 @@
 #include "base/sizes.h"
 #include "driver/db/shape.h"
 #include "sql_statements.h"
+#include "store/topic/message.h"
 #include "store/topic/models/read_model_switch.h"
 
 struct entry {
@@ -12,7 +13,7 @@ struct entry {
 };
 
 struct batch {
-    struct shadow *shadow;
+    struct read_model_sync *sync;
     struct arena *arena;
     struct entry *entries; /* in key order */
     size_t count, bytes;
@@ -31,7 +32,9 @@ static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
     b->entries[b->count++] = (struct entry){
         .has_row = db_get_int64(row, 1) != 0,
         .has_epoch = db_get_int64(row, 2) != 0,
-        .message = {.key = key, .cascade_depth = 1},
+        .message = {.key = key,
+                    .metadata = TEXT_LITERAL(READ_MODEL_REBUILT),
+                    .cascade_depth = 1},
     };
     b->more = b->count == SIZE(SYNC_BATCH_KEYS);
     return STATUS_OK;
@@ -40,9 +43,9 @@ static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
 /* Reads the next keys that occur in the table, the epoch rows or the topic. */
 static enum status read_keys(struct batch *b, struct diag *diag)
 {
-    const struct shadow *s = b->shadow;
+    const struct read_model_sync *s = b->sync;
     const struct db_value params[] = {db_string(s->projection),
-                                      db_string(s->synced_through),
+                                      db_string(s->through),
                                       db_integer(SIZE(SYNC_BATCH_KEYS))};
     struct buffer text = BUFFER_EMPTY;
     struct db_sql sql;
@@ -52,7 +55,7 @@ static enum status read_keys(struct batch *b, struct diag *diag)
         &text,
         "SELECT k, max(r), max(e) FROM ("
         "SELECT k, 1 AS r, 0 AS e FROM (SELECT read_model_id AS k FROM ");
-    db_print_name(s->db, s->live_table, &text);
+    db_print_name(s->db, s->table, &text);
     buffer_printf(
         &text,
         " WHERE read_model_id > ?2 ORDER BY 1 LIMIT ?3) AS a"
@@ -121,9 +124,9 @@ static enum status take_latest(void *arg, struct db_rows *row,
 
 static enum status compare(struct batch *b, struct diag *diag)
 {
-    const struct shadow *s = b->shadow;
+    const struct read_model_sync *s = b->sync;
     struct db_value params[] = {
-        db_string(s->projection), db_string(s->synced_through),
+        db_string(s->projection), db_string(s->through),
         db_text_value(b->entries[b->count - 1].message.key)};
     struct buffer text = BUFFER_EMPTY;
     struct db_sql sql;
@@ -131,7 +134,7 @@ static enum status compare(struct batch *b, struct diag *diag)
 
     buffer_append_string(&text,
                          "SELECT read_model_id, state, message_id FROM ");
-    db_print_name(s->db, s->live_table, &text);
+    db_print_name(s->db, s->table, &text);
     buffer_append_string(
         &text, " WHERE read_model_id > ?1 AND read_model_id <= ?2 ORDER BY 1");
     sql = db_sql_make(buffer_text(&text), DB_HOST);
@@ -156,7 +159,7 @@ static enum status write_epochs(const struct batch *b, struct diag *diag)
         {"projection", DB_TEXT, DB_KEY},
         {"read_model_key", DB_TEXT, DB_KEY},
         {"epoch", DB_INT64, DB_SET}};
-    const struct shadow *s = b->shadow;
+    const struct read_model_sync *s = b->sync;
     const struct db_table table = {s->names->table[TABLE_EPOCHS], columns, 3,
                                    DB_HOST};
     struct db_value *values = arena_alloc(b->arena,
@@ -195,8 +198,8 @@ static enum status publish(const struct batch *b,
 {
     static const struct db_column columns[] = {
         {"read_model_id", DB_TEXT, DB_KEY}, {"message_id", DB_UUID, DB_SET}};
-    const struct shadow *s = b->shadow;
-    const struct db_table table = {s->live_table, columns, 2, DB_HOST};
+    const struct read_model_sync *s = b->sync;
+    const struct db_table table = {s->table, columns, 2, DB_HOST};
     struct db_value *values = arena_alloc(b->arena,
                                           2 * b->count * sizeof(*values));
     struct read_model_message *messages = arena_alloc(
@@ -205,11 +208,11 @@ static enum status publish(const struct batch *b,
     enum status status = STATUS_OK;
 
     for (struct entry *e = b->entries; e < b->entries + b->count; e++) {
-        if (!e->differs)
+        if (!e->differs || (e->has_row && !e->has_epoch && !s->replaced))
             continue;
-        if (e->message.deleted || s->rollback)
+        if (e->message.deleted || s->restored)
             e->message.id = uuid_v7(ids, now_us);
-        if (!e->message.deleted && s->rollback) {
+        if (!e->message.deleted && s->restored) {
             values[n++] = db_text_value(e->message.key);
             values[n++] = db_uuid(e->message.id);
         }
@@ -224,32 +227,31 @@ static enum status publish(const struct batch *b,
     return status == STATUS_OK ? db_flush(s->db, NULL, diag) : status;
 }
 
-enum status read_model_sync(struct shadow *s,
+enum status read_model_sync(struct read_model_sync *s,
                             const struct read_model_writer *writer,
                             struct uuid_source *ids, int64_t now_us,
                             struct diag *diag)
 {
-    struct batch b = {.shadow = s, .arena = &s->arena};
+    struct batch b = {.sync = s, .arena = s->arena};
     struct read_model_switch topic;
     enum status status = read_model_switch_read(s->db, s->projection, b.arena,
                                                 &topic, diag);
 
     b.entries = arena_alloc(b.arena,
                             SIZE(SYNC_BATCH_KEYS) * sizeof(*b.entries));
-    if (s->synced_through == NULL)
-        s->synced_through = "";
-    if (status == STATUS_OK)
+    if (s->through == NULL)
+        s->through = "";
+    if (status == STATUS_OK && (topic.on || s->replaced))
         status = read_keys(&b, diag);
     if (status == STATUS_OK && b.count > 0 && topic.on)
         status = compare(&b, diag);
-    if (status == STATUS_OK && b.count > 0)
+    if (status == STATUS_OK && b.count > 0 && s->replaced)
         status = write_epochs(&b, diag);
     if (status == STATUS_OK && b.count > 0)
         status = publish(&b, writer, ids, now_us, diag);
-    s->synced_through = b.more
-                            ? arena_string(b.arena,
-                                           b.entries[b.count - 1].message.key)
-                            : NULL;
+    s->through = b.more
+                     ? arena_string(b.arena, b.entries[b.count - 1].message.key)
+                     : NULL;
     map_free(&b.places);
     return status;
 }

@@ -65,7 +65,7 @@ void read_model_table_init(struct read_model_table *table,
         .declaration = declaration,
         .projection = text_of(declaration->name),
     };
-    c = new_columns(table, &table->insert, name, FIXED + nfields);
+    c = new_columns(table, &table->lookup, name, FIXED + nfields);
     c[ID] = (struct db_column){"read_model_id", DB_TEXT, DB_KEY};
     c[MESSAGE] = (struct db_column){"message_id", DB_UUID, DB_SET};
     c[STATE] = (struct db_column){"state", DB_TEXT, DB_SET};
@@ -75,8 +75,6 @@ void read_model_table_init(struct read_model_table *table,
         c[FIXED + i] = (struct db_column){f->name, field_db_type(f->type),
                                           DB_SET};
     }
-
-    table->lookup = table->insert;
 
     c = new_columns(table, &table->remove, name, 2);
     c[0] = (struct db_column){"read_model_id", DB_TEXT, DB_KEY};
@@ -132,7 +130,7 @@ void read_model_table_take(const struct read_model_table *table,
     *unknown = 0;
     for (size_t i = 0; i < table->declaration->nfields; i++)
         if (!take_value(row, FIXED - 1 + i,
-                        table->insert.columns[FIXED + i].type, arena,
+                        table->lookup.columns[FIXED + i].type, arena,
                         &fields[i]))
             *unknown |= READ_MODEL_FIELD_BIT(i);
 }
@@ -426,6 +424,19 @@ static enum status write_removed(const struct read_model_table *table,
     return status;
 }
 
+/* The database is unknown at first, because a diff writes to a scratch one. */
+static void name_stored(struct read_model_table *table, const struct db *db)
+{
+    const struct declaration *d = table->declaration;
+    struct db_column *c = new_columns(table, &table->insert, table->lookup.name,
+                                      table->lookup.ncolumns);
+
+    memcpy(c, table->lookup.columns, table->lookup.ncolumns * sizeof(*c));
+    for (size_t i = 0; i < d->nfields; i++)
+        c[FIXED + i].name = db_stored_name(db, d->fields[i].name,
+                                           d->fields[i].scale, &table->arena);
+}
+
 enum status read_model_table_write(struct read_model_table *table,
                                    struct db *db, enum read_model_write what,
                                    const struct read_model_row *rows,
@@ -436,6 +447,8 @@ enum status read_model_table_write(struct read_model_table *table,
 
     if (count == 0)
         return STATUS_OK;
+    if (table->insert.columns == NULL)
+        name_stored(table, db);
     switch (what) {
     case READ_MODEL_DELETE:
         return write_removed(table, db, rows, count, arena, diag);

@@ -21,7 +21,7 @@ struct read_model_table {
     const struct declaration *declaration;
     struct arena arena; /* owns what the tables point to */
     struct db_table lookup;
-    struct db_table insert;
+    struct db_table insert;            /* built by the first write */
     struct read_model_update *updates; /* one per set of changed fields */
     struct db_table remove;
     struct db_table epoch;  /* upserted: a dropped table may leave epoch rows */

@@ -211,9 +211,7 @@ static enum applier_sharing sql_projection_shares(void *self)
 {
     const struct sql_projection *p = self;
 
-    if (handler_sql_needs_own(p->sql))
-        return APPLIER_ALONE;
-    return handler_sql_sees_results(p->sql) ? APPLIER_QUERIES : APPLIER_SHARES;
+    return handler_sql_sharing(p->sql);
 }
 
 static void sql_projection_join(void *self, bool on)

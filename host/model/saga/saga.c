@@ -28,34 +28,23 @@ static const struct declaration *declaration_of(const struct saga *s)
 }
 
 static enum status check_steps(struct saga_batch *b, struct db *db,
-                               bool unowned, struct diag *diag)
+                               struct diag *diag)
 {
     const struct declaration *d = b->options.declaration;
     struct saga_declared steps = {
         .db = db, .names = b->options.names, .declaration = d};
-    struct saga_deployed deployed = {false, false};
     enum status status = saga_declared_inspect(&steps, diag);
 
     if (status == STATUS_OK && steps.missing.len > 0)
         status = diag_set(diag, STATUS_REFUSED, "%s:%d: %s", d->file, d->line,
                           steps.missing.data);
-    if (status == STATUS_OK && unowned)
-        status = saga_declared_deployed(&steps, &deployed, diag);
-    /* Only an owner's passed events are recorded (missed_range.h). */
-    if (deployed.is_own)
-        status = diag_set(
-            diag, STATUS_REFUSED,
-            "%s:%d: saga '%s' lacked a step when it was deployed, and "
-            "continues when it has taken over from the former scripts",
-            d->file, d->line, d->name);
     b->has_suspended = steps.suspended.len > 0;
     saga_declared_free(&steps);
     return status == STATUS_OK ? saga_moved_read(&b->moved, &b->state, d, diag)
                                : status;
 }
 
-static enum status saga_fits(void *self, struct db *db, bool unowned,
-                             struct diag *diag)
+static enum status saga_fits(void *self, struct db *db, struct diag *diag)
 {
     struct saga *s = self;
     enum status status = saga_table_check(db, s->batch.options.names,
@@ -63,8 +52,7 @@ static enum status saga_fits(void *self, struct db *db, bool unowned,
 
     if (status == STATUS_OK)
         status = saga_association_store_check(db, declaration_of(s), diag);
-    return status == STATUS_OK ? check_steps(&s->batch, db, unowned, diag)
-                               : status;
+    return status == STATUS_OK ? check_steps(&s->batch, db, diag) : status;
 }
 
 static bool lacks_handler(const struct declaration *d,
@@ -296,9 +284,8 @@ static enum status work_deadline(void *arg, struct saga_batch *batch,
         return saga_batch_call(batch, slot, &call, &saga, failure, diag);
     if (saga_declared_lists(batch->suspended_deadlines,
                             saga_request_handler(deadline))) {
-        failure_set(
-            failure, false, "rollback",
-            "only later scripts handle this deadline; deploy them again");
+        failure_set(failure, false, "rollback",
+                    "a deployment has removed the handler of this deadline");
         failure->waits = true;
         return STATUS_FAILED;
     }

@@ -27,12 +27,13 @@ const char *saga_declared_replies(const char *entry, const char *mark)
                : NULL;
 }
 
-bool saga_declared_passes(const struct declaration *d, const char *replies)
+/* Whether the declaration reads none of the replies. */
+static bool passes(const struct declaration *d, const char *replies)
 {
     for (size_t i = 0; i < d->nstored; i++)
         if (saga_declared_lists(replies, d->stored[i]))
             return false;
-    return replies != NULL && !declaration_reads(d, DECLARATION_ANY_TYPE);
+    return !declaration_reads(d, DECLARATION_ANY_TYPE);
 }
 
 static bool is_state(struct text word, enum saga_step_state state)
@@ -125,14 +126,10 @@ enum status saga_declared_needs(struct db *db, const struct declaration *d,
 static void judge(struct saga_declared *s, const struct saga_need *need,
                   const char *entry)
 {
-    const char *kept = saga_declared_replies(entry, SAGA_DECLARED_SUSPENDED);
-    const char *replies = kept != NULL ? kept
-                                       : saga_declared_replies(
-                                             entry, SAGA_DECLARED_REMOVABLE);
+    const char *replies = saga_declared_replies(entry, SAGA_DECLARED_REMOVABLE);
     const bool removable = replies != NULL && !need->awaits_confirmation &&
                            s->declaration->nsteps > 0;
-    const bool suspended = removable && (s->suspends || kept != NULL) &&
-                           saga_declared_passes(s->declaration, replies);
+    const bool suspended = removable && passes(s->declaration, replies);
 
     if (removable && !need->awaits_reply)
         return;
@@ -143,8 +140,8 @@ static void judge(struct saga_declared *s, const struct saga_need *need,
         buffer_printf(
             &s->suspended,
             "%lld %s the step '" TEXT_FORMAT
-            "', which only later scripts declare, for example '" TEXT_FORMAT
-            "'; deploy those scripts again, or skip the step with `moontide "
+            "', which is no longer declared, for example '" TEXT_FORMAT
+            "'; restore the step, or skip it with `moontide "
             "sagas confirm`",
             (long long)need->count,
             need->count == 1 ? "saga awaits" : "sagas await",
@@ -172,24 +169,6 @@ enum status saga_declared_inspect(struct saga_declared *s, struct diag *diag)
         if (status == STATUS_OK)
             judge(s, &needs[i], entry);
     }
-    arena_free(&arena);
-    return status;
-}
-
-enum status saga_declared_deployed(const struct saga_declared *s,
-                                   struct saga_deployed *deployed,
-                                   struct diag *diag)
-{
-    struct arena arena = ARENA_EMPTY;
-    const struct state_table state = state_table_of(s->db, s->names);
-    const char *version = NULL;
-    const enum status status = state_table_get(
-        &state, MANIFEST_KIND, s->declaration->name, MANIFEST_VERSION, &arena,
-        &version, diag);
-
-    deployed->is_own = version != NULL &&
-                       strcmp(version, s->declaration->version) == 0;
-    deployed->is_other = version != NULL && !deployed->is_own;
     arena_free(&arena);
     return status;
 }
@@ -227,27 +206,4 @@ bool saga_declared_has_deadline(const struct declaration *d, struct text name)
         if (text_equal(d->deadlines[i], name))
             return true;
     return false;
-}
-
-enum status saga_declared_deadline(struct db *db, const struct declaration *d,
-                                   struct text name, struct diag *diag)
-{
-    const struct db_value params[] = {db_string(d->name), db_text_value(name),
-                                      db_null()};
-    int64_t count = 0;
-    bool found;
-    enum status status = STATUS_OK;
-
-    if (!saga_declared_has_deadline(d, name))
-        status = db_query_int64(db, DB_BIND_ALL(SQL_DEADLINE_NAMED, params),
-                                &count, &found, diag);
-    if (status != STATUS_OK || count == 0)
-        return status;
-    return diag_set(
-        diag, STATUS_REFUSED,
-        "%s:%d: saga '%s' has %lld waiting deadline%s called '" TEXT_FORMAT
-        "', but no longer a handler for that name; keep the handler, "
-        "or let them fail with `moontide reload --accept`",
-        d->file, d->line, d->name, (long long)count, count == 1 ? "" : "s",
-        TEXT_ARGS(name));
 }

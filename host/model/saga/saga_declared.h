@@ -4,9 +4,9 @@
  * and be skipped silently, so such a consumer must not run.
  *
  * A step with nothing to undo is the exception. A saga that has finished it no
- * longer needs it. A rollback also suspends it: only the sagas that await it
- * wait, because a rollback keeps the replies that it passes. Scripts that read
- * such a reply for another purpose would consume it, so they must not run.
+ * longer needs it. Its removal only suspends it: the sagas that await it wait,
+ * and its replies become dead letters when it returns. Scripts that read such a
+ * reply for another purpose would consume it, so they must not run.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_DECLARED_H
 #define HOST_MODEL_SAGA_SAGA_DECLARED_H
@@ -20,17 +20,12 @@
  * marks, followed by a JSON array of the replies to the step's command. */
 #define SAGA_DECLARED_REQUIRED  "required step" /* compensated, or the pivot */
 #define SAGA_DECLARED_REMOVABLE "removable step"
-#define SAGA_DECLARED_SUSPENDED "suspended step"
 
 /** The key of that entry. It lives in `arena`. */
 const char *saga_declared_key(struct text step, struct arena *arena);
 
 /** Returns the replies of an entry that has the mark, and otherwise NULL. */
 const char *saga_declared_replies(const char *entry, const char *mark);
-
-/** Whether `replies` is not NULL, and the declaration reads none of them. */
-bool saga_declared_passes(const struct declaration *declaration,
-                          const char *replies);
 
 /** The sagas that have one step in one state. */
 struct saga_need {
@@ -51,7 +46,7 @@ struct saga_declared {
     struct db *db;
     const struct names *names;
     const struct declaration *declaration;
-    bool suspends; /* a rollback is about to suspend the removable steps */
+
     /* Each is empty, or a sentence about the first such step. */
     struct buffer missing;   /* it stalls the consumer */
     struct buffer suspended; /* some sagas wait for it */
@@ -63,16 +58,6 @@ enum status saga_declared_inspect(struct saga_declared *saga,
                                   struct diag *diag) MUST_CHECK;
 void saga_declared_free(struct saga_declared *saga);
 
-/** Both are false if no deployment is recorded. */
-struct saga_deployed {
-    bool is_own, is_other;
-};
-
-/** Compares the declaration with the one that was deployed last. */
-enum status saga_declared_deployed(const struct saga_declared *saga,
-                                   struct saga_deployed *deployed,
-                                   struct diag *diag) MUST_CHECK;
-
 /** Whether a row awaits a reply to a step or compensation that is no longer
  * declared. */
 bool saga_declared_lacks(const struct saga_steps *steps,
@@ -82,8 +67,8 @@ bool saga_declared_lacks(const struct saga_steps *steps,
 void saga_declared_describe(struct text saga_id, struct text step,
                             struct text state, struct buffer *out);
 
-/* The manifest's key for a JSON array of the deadline handlers that a rollback
- * has removed. */
+/* The manifest's key for a JSON array of the deadline handlers that
+ * deployments have removed. */
 #define SAGA_DECLARED_DEADLINES "suspended-deadlines"
 
 /** Whether a JSON array of the manifest, which may be NULL, has the name. */
@@ -91,12 +76,5 @@ bool saga_declared_lists(const char *json, struct text wanted);
 
 bool saga_declared_has_deadline(const struct declaration *declaration,
                                 struct text name);
-
-/** REFUSED if deadlines with this name are waiting, and the declaration has no
- * handler for them. Runs in the caller's transaction. */
-enum status saga_declared_deadline(struct db *db,
-                                   const struct declaration *declaration,
-                                   struct text name,
-                                   struct diag *diag) MUST_CHECK;
 
 #endif

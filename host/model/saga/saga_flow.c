@@ -571,8 +571,7 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     if (row != NULL && row->step == SAGA_STEP_GONE &&
         (!confirms || (repairs && row->message.data != NULL))) {
         failure_set(failure, false, "held",
-                    "only later scripts declare the step '" TEXT_FORMAT
-                    "'; deploy them again",
+                    "a deployment has removed the step '" TEXT_FORMAT "'",
                     TEXT_ARGS(row->name));
         failure->waits = true;
         return STATUS_FAILED;

@@ -6,13 +6,6 @@
 #include "model/saga/saga_fresh.h"
 #include "model/saga/saga_round.h"
 #include "model/saga/saga_rows.h"
-#include "sql_statements.h"
-
-static void write_step(struct buffer *out, struct text name)
-{
-    buffer_append_string(out, "{\"step\":");
-    json_write_string(out, name);
-}
 
 /* The payload that the list of deadlines shows for an awaited step. */
 static struct text write_awaited(struct arena *arena,
@@ -21,7 +14,8 @@ static struct text write_awaited(struct arena *arena,
     struct buffer out = BUFFER_EMPTY;
     struct text kept;
 
-    write_step(&out, row->name);
+    buffer_append_string(&out, "{\"step\":");
+    json_write_string(&out, row->name);
     buffer_printf(&out, ",\"round\":%d,\"state\":\"%s\"}", row->round,
                   saga_step_state_word(row->state));
     kept = arena_copy(arena, buffer_text(&out));
@@ -110,21 +104,4 @@ enum status saga_wait_for_calls(const struct saga_wait *w, struct diag *diag)
                                    .at_us = answered ? 0 : SAGA_STEPS_RETRY_US,
                                    .metadata = chain_of(w)},
         NULL, diag);
-}
-
-enum status saga_wait_stop_timeouts(struct db *db, const char *saga_type,
-                                    struct text step, const char *reason,
-                                    struct diag *diag)
-{
-    struct buffer start = BUFFER_EMPTY;
-    enum status status;
-
-    write_step(&start, step);
-    status = db_execute(db,
-                        SQL(SAGA_STEP_TIMEOUTS_STOP, db_string(saga_type),
-                            db_text_value(buffer_text(&start)),
-                            db_string(reason), db_string("\"SENT\"}")),
-                        NULL, diag);
-    buffer_free(&start);
-    return status;
 }

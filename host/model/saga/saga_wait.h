@@ -27,10 +27,4 @@ void saga_wait_clear(const struct saga_wait *wait);
 enum status saga_wait_for_calls(const struct saga_wait *wait,
                                 struct diag *diag) MUST_CHECK;
 
-/** Turns the timeouts of a step's commands into dead letters, in the caller's
- * transaction. A reply still replaces such a deadline. */
-enum status saga_wait_stop_timeouts(struct db *db, const char *saga_type,
-                                    struct text step, const char *reason,
-                                    struct diag *diag) MUST_CHECK;
-
 #endif

@@ -1,6 +1,5 @@
 #include "model/sql/handler_sql.h"
 
-#include "base/clock.h"
 #include "base/memory.h"
 #include "driver/db/db_queue_query.h"
 #include "driver/db/db_race.h"
@@ -13,14 +12,10 @@
 #include <assert.h>
 #include <strings.h>
 
-/* In a group, the earlier members' row locks are held during each statement. A
- * slower one ends the group, so that it does not hold up the application. */
-#define SHARED_STATEMENT_US (CLOCK_SECOND / 2)
-
 /* The most that any call so far has done. It only rises. */
 enum reach {
-    REACH_QUEUE, /* nothing that could show other consumers in a transaction */
-    REACH_RESULTS, /* it has seen a result */
+    REACH_HOST,    /* it has left all statements to the host */
+    REACH_WRITES,  /* it has queued a statement */
     REACH_ALONE,   /* it has asked for a transaction of its own */
     REACH_OUTSIDE, /* it has waited for an effect outside the database */
 };
@@ -53,7 +48,7 @@ struct call {
     bool carries; /* it has sent the work of earlier calls */
     bool ran;     /* a statement of the call has reached the connection */
     bool wrote;   /* it has sent more than a plain query, or has dispatched */
-    bool bare;    /* a query of the call has run without its savepoint */
+
     bool overflowed; /* it has queued more than its limit */
 };
 
@@ -121,13 +116,7 @@ bool handler_sql_may_write(const struct handler_sql *sql)
 
 void handler_sql_deadline(struct handler_sql *sql, int64_t at_us)
 {
-    const int64_t shared = sql->joined && at_us != 0
-                               ? clock_monotonic() + SHARED_STATEMENT_US
-                               : INT64_MAX;
-
-    if (shared < at_us)
-        db_deadline_to_yield(sql->db, shared);
-    else if (sql->deadline != 0 || at_us != 0)
+    if (sql->deadline != 0 || at_us != 0)
         db_deadline(sql->db, at_us);
     sql->deadline = at_us;
 }
@@ -181,19 +170,14 @@ bool handler_sql_may_lock(const struct handler_sql *sql)
     return sql->list.count > 0 || sql->call.wrote;
 }
 
-bool handler_sql_call_is_bare(const struct handler_sql *sql)
+enum applier_sharing handler_sql_sharing(const struct handler_sql *sql)
 {
-    return sql->call.bare;
-}
-
-bool handler_sql_sees_results(const struct handler_sql *sql)
-{
-    return sql->reach >= REACH_RESULTS;
-}
-
-bool handler_sql_needs_own(const struct handler_sql *sql)
-{
-    return sql->reach >= REACH_ALONE;
+    if (sql->reach >= REACH_ALONE)
+        return APPLIER_ALONE;
+    return sql->reach == REACH_WRITES &&
+                   (db_abilities(sql->db) & DB_CAN_MANY_HOSTS) != 0
+               ? APPLIER_APART
+               : APPLIER_SHARES;
 }
 
 void handler_sql_join(struct handler_sql *sql, bool on)
@@ -242,7 +226,7 @@ bool handler_sql_call_overflowed(const struct handler_sql *sql)
 
 bool handler_sql_call_undo(struct handler_sql *sql)
 {
-    if (!is_usable(sql) || sql->call.ran || sql->call.bare)
+    if (!is_usable(sql) || sql->call.ran)
         return false;
     handler_sql_call_forget(sql);
     return true;
@@ -395,11 +379,7 @@ static const struct db_sql *admit(struct handler_sql *sql,
                                   const struct db_sql *statement,
                                   struct diag *diag)
 {
-    /* In a group, now() would not be later than the earlier members' rows. */
-    if (sql->joined && sql->reach >= REACH_RESULTS &&
-        sql_words_show_transaction(statement->text) &&
-        handler_sql_require_own(sql, diag) != STATUS_OK)
-        return NULL;
+
     statement = sql_filter_statement(&sql->filter, statement, &sql->list.arena,
                                      diag);
     if (statement == NULL)
@@ -415,6 +395,7 @@ enum status handler_sql_execute(struct handler_sql *sql,
     enum status status;
 
     assert(sql->batch.may_write);
+    reach(sql, REACH_WRITES);
     statement = admit(sql, statement, diag);
     if (statement == NULL)
         return diag->status;
@@ -439,6 +420,7 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
     enum status status;
 
     assert(sql->batch.may_write);
+    reach(sql, REACH_WRITES);
     upsert.table = sql_filter_table(&sql->filter, table, &sql->list.arena,
                                     diag);
     if (upsert.table == NULL)
@@ -587,10 +569,11 @@ enum status handler_sql_update(struct handler_sql *sql,
     statement = admit(sql, statement, diag);
     if (statement == NULL)
         return diag->status;
-    status = queue_before(sql, diag);
+    status = handler_sql_require_own(sql, diag);
+    if (status == STATUS_OK)
+        status = queue_before(sql, diag);
     if (status != STATUS_OK)
         return status;
-    reach(sql, REACH_RESULTS);
     sql->call.ran = sql->call.wrote = true;
     return note(sql,
                 db_execute(sql->db, DB_BIND_N(statement, params, nparams),
@@ -604,6 +587,14 @@ enum status handler_sql_other(struct handler_sql *sql, struct diag *diag)
 
     if (status == STATUS_OK)
         sql->call.ran = sql->call.wrote = true;
+    return status;
+}
+
+enum status handler_sql_before_read(struct handler_sql *sql, struct diag *diag)
+{
+    const enum status status = queue_before(sql, diag);
+
+    sql->call.ran |= sql->batch.may_write;
     return status;
 }
 
@@ -646,31 +637,23 @@ enum status handler_sql_query(struct handler_sql *sql,
                               const struct db_value *params, size_t nparams,
                               struct db_rows **rows, struct diag *diag)
 {
-    const enum savepoint savepoint = sql->call.savepoint;
-    enum status status;
+    const enum status status = handler_sql_require_own(sql, diag);
 
-    reach(sql, REACH_RESULTS);
-    /* A group saves two statements for each call. If the call then fails, the
-     * members repeat their pages with savepoints. */
-    if (sql->joined && savepoint != SAVEPOINT_SET && !has_commands(sql)) {
-        sql->call.bare = true;
-        sql->call.savepoint = SAVEPOINT_NONE;
-    }
-    status = handler_sql_read(sql, statement, params, nparams, rows, diag);
-    if (sql->call.savepoint == SAVEPOINT_NONE)
-        sql->call.savepoint = savepoint;
-    return status;
+    return status == STATUS_OK
+               ? handler_sql_read(sql, statement, params, nparams, rows, diag)
+               : status;
 }
 
 /* --- ctx:try -------------------------------------------------------------- */
 
 enum status handler_sql_flush(struct handler_sql *sql, struct diag *diag)
 {
-    enum status status = queue_before(sql, diag);
+    enum status status = handler_sql_require_own(sql, diag);
 
+    if (status == STATUS_OK)
+        status = queue_before(sql, diag);
     if (status != STATUS_OK)
         return status;
-    reach(sql, REACH_RESULTS);
     sql->call.ran = true;
     return note(sql, db_flush_statements(sql->db, diag), diag);
 }
@@ -682,12 +665,13 @@ enum status handler_sql_try(struct handler_sql *sql, struct diag *diag)
     const bool is_first = sql->call.savepoint == SAVEPOINT_WANTED &&
                           !sql->call.wrote &&
                           sql->list.count == sql->call.first;
-    enum status status = is_first ? queue_before(sql, diag)
-                                  : handler_sql_flush(sql, diag);
+    enum status status = handler_sql_require_own(sql, diag);
 
+    if (status == STATUS_OK)
+        status = is_first ? queue_before(sql, diag)
+                          : handler_sql_flush(sql, diag);
     if (status != STATUS_OK)
         return status;
-    reach(sql, REACH_RESULTS);
     sql->call.ran = true;
     status = db_savepoint_queue(sql->db, diag);
     if (status == STATUS_OK)

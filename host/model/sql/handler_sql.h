@@ -11,6 +11,7 @@
 #define HOST_MODEL_SQL_HANDLER_SQL_H
 
 #include "driver/db/db.h"
+#include "engine/core/applier.h"
 #include "model/sql/sql_filter.h"
 
 struct handler_sql;
@@ -82,6 +83,9 @@ enum status handler_sql_other(struct handler_sql *sql,
                               struct diag *diag) MUST_CHECK;
 enum status handler_sql_other_done(struct handler_sql *sql, enum status status,
                                    struct diag *diag) MUST_CHECK;
+/** Like handler_sql_other, before a read. */
+enum status handler_sql_before_read(struct handler_sql *sql,
+                                    struct diag *diag) MUST_CHECK;
 /** Sends all statements, and waits for their results. */
 enum status handler_sql_flush(struct handler_sql *sql,
                               struct diag *diag) MUST_CHECK;
@@ -114,22 +118,17 @@ void handler_sql_call_forget(struct handler_sql *sql);
  * caller ends that savepoint. */
 void handler_sql_call_guard(struct handler_sql *sql);
 bool handler_sql_call_is_guarded(const struct handler_sql *sql);
-/** Whether a query of the call has run before its savepoint, as in a group.
- * Only a rollback of the transaction can then undo the call. */
-bool handler_sql_call_is_bare(const struct handler_sql *sql);
+
 /** Whether statements of earlier calls have used this call's time. */
 bool handler_sql_call_carries(const struct handler_sql *sql);
 /** Whether the batch has queued or sent a statement that writes or locks. */
 bool handler_sql_may_lock(const struct handler_sql *sql);
-/** Whether any call so far has waited for a result, which could show the writes
- * of other consumers in its transaction. */
-bool handler_sql_sees_results(const struct handler_sql *sql);
-/** Whether any call so far has called handler_sql_require_own. */
-bool handler_sql_needs_own(const struct handler_sql *sql);
+/** What the calls so far allow. */
+enum applier_sharing handler_sql_sharing(const struct handler_sql *sql);
 /** Sets whether the transaction is a group's. */
 void handler_sql_join(struct handler_sql *sql, bool on);
-/** Call it before an effect outside the database. In a group, it fails the
- * transaction with CONFLICT. */
+/** Call it before a query or an effect outside the database. In a group, it
+ * fails the transaction with CONFLICT. */
 enum status handler_sql_require_own(struct handler_sql *sql,
                                     struct diag *diag) MUST_CHECK;
 /** Whether the call has sent a statement that writes or locks, judging by the

@@ -47,6 +47,8 @@ const char *sql_filter_table(struct sql_filter *filter, const char *table,
 {
     struct buffer out = BUFFER_EMPTY;
 
+    if (filter->upserts != NULL)
+        filter->upserts(filter->guard_arg, table);
     if (filter->redirect == NULL)
         return table;
     return redirected(

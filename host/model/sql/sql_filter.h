@@ -14,6 +14,8 @@ struct sql_filter {
     /** Optional: refuses the text of a statement with INVALID. */
     enum status (*guard)(void *arg, struct text statement, struct diag *diag);
     void *guard_arg;
+    /** Optional: sees the table of each upsert, with `guard_arg`. */
+    void (*upserts)(void *arg, const char *table);
     struct sql_redirect *redirect; /* optional; borrowed */
     /** Why the redirect last refused SQL, or NULL. The script may have caught
      * that error. */

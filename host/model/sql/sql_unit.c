@@ -11,7 +11,7 @@ static enum status undo(struct handler_sql *sql, struct db *db, int outside,
     /* Dropped effects keep their memory until the batch ends, and the next
      * message may overflow too. Units that run alone free it each time. */
     *verdict = handler_sql_call_overflowed(sql) ? APPLY_STUCK : APPLY_FAILED;
-    if (!handler_sql_call_is_guarded(sql) || handler_sql_call_is_bare(sql)) {
+    if (!handler_sql_call_is_guarded(sql)) {
         if (!handler_sql_call_undo(sql))
             *verdict = APPLY_STUCK;
         return STATUS_OK;

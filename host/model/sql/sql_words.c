@@ -27,17 +27,7 @@ bool sql_words_change_state(struct text query)
     return has_one_of(query, words);
 }
 
-bool sql_words_show_transaction(struct text statement)
+bool sql_words_have(struct text statement, const char *word)
 {
-    static const char *const words[] = {"now",
-                                        "current_timestamp",
-                                        "current_time",
-                                        "localtimestamp",
-                                        "localtime",
-                                        "transaction_timestamp",
-                                        "txid_current",
-                                        "pg_current_xact_id",
-                                        NULL};
-
-    return has_one_of(statement, words);
+    return has_one_of(statement, (const char *const[]){word, NULL});
 }

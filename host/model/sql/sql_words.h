@@ -7,10 +7,10 @@
 
 #include "base/text.h"
 
+/** Ignores the letter case. */
+bool sql_words_have(struct text statement, const char *word);
+
 /** Whether a query may write or lock. */
 bool sql_words_change_state(struct text query);
-
-/** Whether a statement may use the start time or the id of its transaction. */
-bool sql_words_show_transaction(struct text statement);
 
 #endif

@@ -10,9 +10,7 @@
  * operator may retry them. */
 #define FINISHED_MAX 8
 
-/* A stored list consists of UUIDs without separators. Each job's id is followed
- * by a tag for each name that its listener had at the emit. Scripts from before
- * a rename recognize their listener's job by the tag. */
+/* A stored list consists of the ids of jobs, without separators. */
 struct unique_list {
     struct text ids;    /* as stored */
     struct jobs stored; /* oldest first */
@@ -50,41 +48,6 @@ static struct unique_list *list_of(const struct job_uniques *uniques,
                                        sizeof(text), compare_texts);
 
     return &uniques->lists[found - uniques->texts];
-}
-
-static struct text tag_of(const struct typed_env *env, struct text name)
-{
-    static const struct uuid space;
-    const struct uuid tag = uuid_v5(&space, name);
-
-    return typed_store_id(env->arena, &tag);
-}
-
-/* Tags have UUID version 5, and job ids have version 7. */
-static bool is_tag(const char *uuid)
-{
-    return uuid[14] == '5';
-}
-
-/* Returns a stored job's id with its tags. */
-static struct text entry_of(const struct typed_env *env,
-                            const struct unique_list *list,
-                            const struct job *job)
-{
-    const struct text id = typed_store_id(env->arena, &job->id);
-
-    for (size_t at = 0; at + UUID_TEXT_LEN <= list->ids.len;
-         at += UUID_TEXT_LEN) {
-        struct text entry = {list->ids.data + at, UUID_TEXT_LEN};
-
-        if (!text_equal(entry, id))
-            continue;
-        while (at + entry.len + UUID_TEXT_LEN <= list->ids.len &&
-               is_tag(entry.data + entry.len))
-            entry.len += UUID_TEXT_LEN;
-        return entry;
-    }
-    return id;
 }
 
 /* NULL if these scripts do not know the job's listener. */
@@ -125,8 +88,6 @@ static enum status take_list(void *arg, size_t index, struct db_rows *row,
     (void)diag;
     r->uniques->lists[index].ids = ids;
     for (size_t at = 0; at + UUID_TEXT_LEN <= ids.len; at += UUID_TEXT_LEN) {
-        if (is_tag(ids.data + at))
-            continue;
         r->ids = arena_grow(r->arena, r->ids, r->count, sizeof(*r->ids));
         r->ids[r->count++] = arena_copy(
             r->arena, (struct text){ids.data + at, UUID_TEXT_LEN});
@@ -238,46 +199,29 @@ enum status job_unique_find(const struct typed_env *env, struct text text,
 
 /* --- changing ------------------------------------------------------------- */
 
-static bool has_tag(struct text entry, struct text tag)
-{
-    for (size_t at = UUID_TEXT_LEN; at < entry.len; at += UUID_TEXT_LEN)
-        if (text_equal((struct text){entry.data + at, UUID_TEXT_LEN}, tag))
-            return true;
-    return false;
-}
-
 /* A NULL listener stands for all listeners. */
-static bool waits_for(const struct typed_env *env,
-                      const struct unique_list *list, const struct job *job,
-                      const struct declaration *listener)
+static bool waits_for(const struct job *job, const struct declaration *listener)
 {
-    if (!job_is_waiting(job))
-        return false;
-    if (listener == NULL || job_belongs_to(job->listener, listener))
-        return true;
-    return owner_of(env->types, job) == NULL &&
-           has_tag(entry_of(env, list, job),
-                   tag_of(env, text_of(listener->name)));
+    return job_is_waiting(job) &&
+           (listener == NULL || job_belongs_to(job->listener, listener));
 }
 
-static bool has_waiting(const struct typed_env *env,
-                        const struct unique_list *list, const struct jobs *jobs,
+static bool has_waiting(const struct jobs *jobs,
                         const struct declaration *listener)
 {
     for (size_t i = 0; i < jobs->count; i++)
-        if (waits_for(env, list, &jobs->items[i], listener))
+        if (waits_for(&jobs->items[i], listener))
             return true;
     return false;
 }
 
-static void move_waiting(const struct typed_env *env,
-                         const struct unique_list *list, struct jobs *from,
+static void move_waiting(const struct typed_env *env, struct jobs *from,
                          const struct declaration *listener, struct jobs *to)
 {
     size_t kept = 0;
 
     for (size_t i = 0; i < from->count; i++) {
-        if (!waits_for(env, list, &from->items[i], listener))
+        if (!waits_for(&from->items[i], listener))
             from->items[kept++] = from->items[i];
         else
             job_add(to, &from->items[i], env->arena);
@@ -288,8 +232,8 @@ static void move_waiting(const struct typed_env *env,
 static void drop(const struct typed_env *env, struct job_uniques *uniques,
                  struct unique_list *list, const struct declaration *listener)
 {
-    move_waiting(env, list, &list->stored, listener, &uniques->dropped);
-    move_waiting(env, list, &list->added, listener, &uniques->omitted);
+    move_waiting(env, &list->stored, listener, &uniques->dropped);
+    move_waiting(env, &list->added, listener, &uniques->omitted);
 }
 
 void job_unique_add(const struct typed_env *env, struct job_uniques *uniques,
@@ -300,8 +244,8 @@ void job_unique_add(const struct typed_env *env, struct job_uniques *uniques,
 
     if (replace)
         drop(env, uniques, list, listener);
-    if (!has_waiting(env, list, &list->stored, listener) &&
-        !has_waiting(env, list, &list->added, listener))
+    if (!has_waiting(&list->stored, listener) &&
+        !has_waiting(&list->added, listener))
         job_add(&list->added, job, env->arena);
     else
         job_add(&uniques->omitted, job, env->arena);
@@ -320,17 +264,6 @@ static bool is_finished(const struct job *job)
     return job->status == JOB_DONE || job->status == JOB_FAILED;
 }
 
-static void append_entry(const struct typed_env *env, const struct job *job,
-                         struct buffer *out)
-{
-    const struct declaration *owner = owner_of(env->types, job);
-
-    buffer_append_text(out, typed_store_id(env->arena, &job->id));
-    buffer_append_text(out, tag_of(env, text_of(job->listener)));
-    for (size_t i = 0; owner != NULL && i < owner->delivery.nformer; i++)
-        buffer_append_text(out, tag_of(env, owner->delivery.former[i]));
-}
-
 static struct text format_list(const struct typed_env *env,
                                const struct unique_list *list)
 {
@@ -344,10 +277,11 @@ static struct text format_list(const struct typed_env *env,
         const struct job *job = &list->stored.items[i];
 
         if (!is_finished(job) || finished-- <= FINISHED_MAX)
-            buffer_append_text(&out, entry_of(env, list, job));
+            buffer_append_text(&out, typed_store_id(env->arena, &job->id));
     }
     for (size_t i = 0; i < list->added.count; i++)
-        append_entry(env, &list->added.items[i], &out);
+        buffer_append_text(
+            &out, typed_store_id(env->arena, &list->added.items[i].id));
     ids = arena_copy(env->arena, buffer_text(&out));
     buffer_free(&out);
     return ids;

@@ -1,7 +1,7 @@
 #include "model/typed/typed_emit.h"
 
 #include "base/map.h"
-#include "model/typed/job_routes.h"
+#include "model/typed/job_subscription.h"
 #include "model/typed/job_unique.h"
 #include "store/topic/events/capture.h"
 #include "store/topic/events/erased_events.h"
@@ -16,7 +16,7 @@ static enum status check_job(const struct event_types *types,
 
     if (status != STATUS_OK || option == NULL)
         return status;
-    if (!typed_has_listener(types, type, DELIVERY_DEFERRED))
+    if (!typed_has_jobs(types, type))
         return diag_set(diag, STATUS_INVALID,
                         "%s applies to jobs, and no deferred listener handles "
                         "\"%s\"; add one, or omit the option",
@@ -204,27 +204,39 @@ static void add_job(const struct typed_env *env,
         job_add(jobs, &job, env->arena);
 }
 
+/* An emitter on the former release creates a renamed listener's job only under
+ * the new name. */
+static bool is_renamed(const struct declaration *d, const char *type,
+                       const struct job_subscriptions *owed)
+{
+    JOB_SUBSCRIPTION_EACH (s, owed, true)
+        if (strcmp(s->type, type) == 0 && job_belongs_to(d->name, &s->listener))
+            return true;
+    return false;
+}
+
 static void add_jobs(const struct typed_env *env,
                      const struct typed_event *event,
-                     const struct job_routes *routes, int64_t now,
+                     const struct job_subscriptions *owed, int64_t now,
                      struct job_uniques *uniques, struct jobs *jobs)
 {
     for (size_t i = 0; i < env->types->nlisteners; i++) {
         const struct declaration *d = &env->types->listeners[i];
 
         if (d->delivery.mode == DELIVERY_DEFERRED &&
-            declaration_reads(d, event->message.type))
+            declaration_reads(d, event->message.type) &&
+            !is_renamed(d, event->type->name, owed))
             add_job(env, event, d, now, uniques, jobs);
     }
-    for (size_t i = 0; i < routes->count; i++)
-        if (strcmp(routes->items[i].type, event->type->name) == 0)
-            add_job(env, event, &routes->items[i].listener, now, uniques, jobs);
+    JOB_SUBSCRIPTION_EACH (s, owed, true)
+        if (strcmp(s->type, event->type->name) == 0)
+            add_job(env, event, &s->listener, now, uniques, jobs);
 }
 
 /* Appends the jobs to insert, and deletes the replaced and cancelled ones. */
 static enum status plan_jobs(const struct typed_env *env,
                              const struct typed_event *events, size_t count,
-                             const struct job_routes *routes, int64_t now,
+                             const struct job_subscriptions *owed, int64_t now,
                              struct jobs *jobs, struct diag *diag)
 {
     struct job_uniques uniques = {.count = 0};
@@ -240,7 +252,7 @@ static enum status plan_jobs(const struct typed_env *env,
         if (events[i].cancels)
             job_unique_cancel(env, &uniques, events[i].job.unique);
         else if (!events[i].repeated)
-            add_jobs(env, &events[i], routes, now, &uniques, jobs);
+            add_jobs(env, &events[i], owed, now, &uniques, jobs);
     }
     return job_unique_close(env, &uniques, now, jobs, diag);
 }
@@ -250,16 +262,16 @@ enum status typed_emit_write(const struct typed_env *env,
                              struct diag *diag)
 {
     struct jobs jobs = {.count = 0};
-    struct job_routes routes;
+    struct job_subscriptions owed;
     int64_t now;
     /* Read the database's clock, because an estimate could reorder the jobs of
      * consecutive emitters. */
-    enum status status = job_routes_read(env, &routes, &now, diag);
+    enum status status = job_subscription_read_owed(env, &owed, &now, diag);
 
     if (status != STATUS_OK)
         return status;
     now = clock_shift(env->clock, now);
-    status = plan_jobs(env, events, count, &routes, now, &jobs, diag);
+    status = plan_jobs(env, events, count, &owed, now, &jobs, diag);
     if (status == STATUS_OK)
         status = typed_store_insert(env, events, count, now, diag);
     if (status == STATUS_OK)

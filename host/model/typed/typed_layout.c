@@ -280,10 +280,17 @@ bool typed_has_listener(const struct event_types *types,
     return false;
 }
 
+bool typed_has_jobs(const struct event_types *types,
+                    const struct event_type *type)
+{
+    return typed_has_listener(types, type, DELIVERY_DEFERRED) ||
+           (type->layout != NULL && type->layout->subscribed);
+}
+
 bool typed_is_stored(const struct event_types *types,
                      const struct event_type *type)
 {
-    return type->recorded || typed_has_listener(types, type, DELIVERY_DEFERRED);
+    return type->recorded || typed_has_jobs(types, type);
 }
 
 bool typed_uses_jobs(const struct event_types *types)

@@ -41,6 +41,8 @@ struct typed_layout {
     struct typed_node *fields;
     size_t nfields;
     char digest[DIGEST_LEN + 1];
+    /* A handler that the scripts lack gets its jobs; see job_subscription.h. */
+    bool subscribed;
 };
 
 /** Sets type->layout, in `arena`. `table` may be NULL. CONFIG: a field does not
@@ -65,6 +67,10 @@ const struct event_type *typed_find(const struct event_types *types,
 /** Whether a listener with this delivery mode handles the type. */
 bool typed_has_listener(const struct event_types *types,
                         const struct event_type *type, enum delivery_mode mode);
+
+/** Whether emitting the type creates jobs. */
+bool typed_has_jobs(const struct event_types *types,
+                    const struct event_type *type);
 
 /** Whether a saga step has a `call`, or some typed event is stored. */
 bool typed_uses_jobs(const struct event_types *types);

@@ -35,19 +35,16 @@ static const struct db_shape_column *find(const struct db_shape *shape,
     return NULL;
 }
 
-/* Every driver prints the first column on the second line of CREATE TABLE. */
 static void add_column(struct comparison *c,
                        const struct db_shape_column *column)
 {
-    struct buffer ddl = BUFFER_EMPTY;
-    const char *line;
+    struct buffer add = BUFFER_EMPTY;
 
-    db_print_table(c->env->db, &(struct db_shape){"t", column, 1}, &ddl);
-    line = ddl.data + strcspn(ddl.data, "\n");
-    line += strspn(line, "\n ");
-    buffer_printf(c->sql, "ALTER TABLE %s ADD COLUMN %.*s;\n", c->table,
-                  (int)strcspn(line, "\n"), line);
-    buffer_free(&ddl);
+    buffer_printf(&add, ";\nALTER TABLE %s ADD COLUMN ", c->table);
+    buffer_append_string(c->sql, add.data + strlen(";\n"));
+    db_print_column(c->env->db, column, add.data, c->sql);
+    buffer_append_string(c->sql, ";\n");
+    buffer_free(&add);
 }
 
 /* Finds an unused column name. An earlier migration, or a field, may already
@@ -112,14 +109,37 @@ static bool fits(const struct comparison *c,
             wanted->kind == actual->kind);
 }
 
-static void rename_column(struct comparison *c, const char *from,
-                          const char *to)
+static void print_rename(struct comparison *c, const char *prefix,
+                         const char *from, const char *to)
 {
     buffer_printf(c->sql,
                   (db_abilities(c->env->db) & DB_RENAMES_BY_ALTER) != 0
-                      ? "ALTER TABLE %s ALTER COLUMN %s RENAME TO %s;\n"
-                      : "ALTER TABLE %s RENAME COLUMN %s TO %s;\n",
-                  c->table, from, to);
+                      ? "%sALTER TABLE %s ALTER COLUMN %s RENAME TO %s;\n"
+                      : "%sALTER TABLE %s RENAME COLUMN %s TO %s;\n",
+                  prefix, c->table, quoted(c->env, from), quoted(c->env, to));
+}
+
+static void rename_column(struct comparison *c, const char *prefix,
+                          const struct db_shape_column *from, const char *to)
+{
+    print_rename(c, prefix, from->name, to);
+    if (from->units != NULL)
+        print_rename(
+            c, prefix, from->units,
+            db_stored_name(c->env->db, to, from->scale, c->env->arena));
+}
+
+static void suggest_drop(struct comparison *c,
+                         const struct db_shape_column *column)
+{
+    const char *const names[] = {column->name, column->units};
+
+    buffer_append_string(
+        c->sql,
+        "-- No field uses this column. Dropping it deletes its data:\n");
+    for (size_t i = 0; i < 2 && names[i] != NULL; i++)
+        buffer_printf(c->sql, "-- ALTER TABLE %s DROP COLUMN %s;\n", c->table,
+                      quoted(c->env, names[i]));
 }
 
 /* A renamed field looks like an added one and a removed one. */
@@ -136,9 +156,8 @@ static void suggest_renames(struct comparison *c, const struct db_shape *wanted,
         buffer_append_string(c->sql,
                              "-- If the field was renamed, its stored values "
                              "are not read unless you\n-- replace the ADD "
-                             "COLUMN below with:\n-- ");
-        rename_column(c, quoted(c->env, unused->name),
-                      quoted(c->env, added->name));
+                             "COLUMN below with:\n");
+        rename_column(c, "-- ", unused, added->name);
     }
 }
 
@@ -148,7 +167,9 @@ static void compare_columns(struct comparison *c, const struct db_shape *wanted,
     for (size_t i = 0; i < wanted->ncolumns; i++) {
         const struct db_shape_column *column = &wanted->columns[i],
                                      *old = find(actual, column->name);
-        const char *name = quoted(c->env, column->name);
+        const char *name = quoted(c->env,
+                                  db_stored_name(c->env->db, column->name,
+                                                 column->scale, c->env->arena));
 
         if (old != NULL && fits(c, column, old))
             continue;
@@ -156,7 +177,8 @@ static void compare_columns(struct comparison *c, const struct db_shape *wanted,
                  column->name, wanted->name,
                  old != NULL ? "has a different type" : "is missing");
         if (old != NULL)
-            rename_column(c, name, spare_name(c, wanted, actual, column->name));
+            rename_column(c, "", old,
+                          spare_name(c, wanted, actual, column->name));
         else
             suggest_renames(c, wanted, actual, column);
         add_column(c, column);
@@ -169,10 +191,7 @@ static void compare_columns(struct comparison *c, const struct db_shape *wanted,
     }
     for (size_t i = 0; i < actual->ncolumns; i++)
         if (find(wanted, actual->columns[i].name) == NULL)
-            buffer_printf(c->sql,
-                          "-- No field uses this column. Dropping it deletes "
-                          "its data:\n-- ALTER TABLE %s DROP COLUMN %s;\n",
-                          c->table, quoted(c->env, actual->columns[i].name));
+            suggest_drop(c, &actual->columns[i]);
 }
 
 /* The event's own table is created last, so that an interrupted creation is

@@ -45,8 +45,14 @@ static bool is_read_as_text(enum db_kind kind)
            kind == DB_KIND_TIME;
 }
 
-static void print_select(struct db *db, const struct typed_table *table,
-                         struct buffer *out)
+static const char *stored_name(const struct typed_env *env,
+                               const struct db_shape_column *column)
+{
+    return db_stored_name(env->db, column->name, column->scale, env->arena);
+}
+
+static void print_select(const struct typed_env *env,
+                         const struct typed_table *table, struct buffer *out)
 {
     for (size_t i = 0; i < table->ncolumns; i++) {
         bool cast = is_read_as_text(table->columns[i].kind);
@@ -54,7 +60,7 @@ static void print_select(struct db *db, const struct typed_table *table,
         /* SQLite reads an unqualified unknown column as a string. */
         buffer_printf(out, "%s%st.", i > 0 ? ", " : "SELECT ",
                       cast ? "rtrim(CAST(" : "");
-        db_print_name(db, table->columns[i].name, out);
+        db_print_name(env->db, stored_name(env, &table->columns[i]), out);
         buffer_append_string(out, cast ? " AS CHAR(80)))" : "");
     }
     buffer_append_string(out, " FROM");
@@ -71,7 +77,7 @@ static struct db_sql statement(const struct typed_env *env,
     struct db_sql sql;
 
     if (which == SQL_TYPED_ROWS)
-        print_select(env->db, &layout->tables[table], &out);
+        print_select(env, &layout->tables[table], &out);
     else
         buffer_append(&out, raw.data, (size_t)(at - raw.data));
     buffer_append_string(
@@ -314,7 +320,8 @@ static enum status insert_rows(const struct typed_env *env,
     for (size_t i = 0; i < table->ncolumns; i++) {
         const struct db_shape_column *column = &table->columns[i];
 
-        columns[i] = (struct db_column){column->name, type_of(column->kind),
+        columns[i] = (struct db_column){stored_name(env, column),
+                                        type_of(column->kind),
                                         column->primary ? DB_KEY : DB_SET};
     }
     *target = (struct db_table){typed_store_shape(env, table).name, columns,

@@ -5,15 +5,17 @@
 #include "run/host/host.h"
 
 #include "app/call_connection.h"
-#include "app/deploy/apply/deploy_tables.h"
-#include "app/deploy/apply/deployment.h"
+#include "app/handler_reads.h"
 #include "app/installation_name.h"
 #include "base/memory.h"
 #include "engine/batch/pending_commit.h"
 #include "engine/recovery/recovery.h"
 #include "engine/step/checkpoint_cache.h"
 #include "model/effect/chain_watch.h"
+#include "run/host/host_hold.h"
 #include "run/host/host_parts.h"
+#include "run/host/host_reads.h"
+#include "run/host/host_switch.h"
 
 /* The first wait after a conflict or a lost connection. It is independent of
  * the polling interval, because no notification announces the recovery. */
@@ -26,6 +28,7 @@
 
 static void host_free(struct host *host)
 {
+    host_release_free(host);
     host_tasks_free(host);
     host_free_consumers(host);
     host_shadow_free(host);
@@ -37,58 +40,48 @@ static void host_free(struct host *host)
     host_fill_forget(host);
     chain_watch_free(host->app->chains);
     host->app->chains = NULL;
+    host_reads_close(host);
     host_meter_free(host);
     mem_free(host);
 }
 
-/* Activation takes the consumers from the hosts of the old version. It comes
- * last, so that those hosts keep running if this one cannot start. */
-enum status host_start_all(struct host *host,
-                           const struct deployment *deployment,
-                           struct diag *diag)
+static enum status start_all(struct host *host, struct diag *diag)
 {
-    struct application *app = host->app;
-    enum status status = STATUS_OK;
+    enum status status = host_prepare(host, diag);
 
-    host->env.deploying = deployment != NULL;
-    if (!host->env.deploying)
-        status = deploy_tables_prepare(app, app->script, app->script, diag);
     if (status == STATUS_OK)
         status = host_shadow_arrange(host, diag);
     if (status == STATUS_OK)
         status = host_open_consumers(host, diag);
-    if (status == STATUS_OK)
-        status = host_tasks_open(host, true, diag);
-    if (status == STATUS_OK && host->env.deploying)
-        status = deployment_activate(deployment, diag);
-    host->env.deploying = false;
-    return status;
+    return status == STATUS_OK ? host_tasks_open(host, true, diag) : status;
 }
 
 enum status host_open(struct application *app,
                       const struct host_options *options,
-                      struct host **host_out, struct diag *diag)
+                      struct host_standing *standing, struct host **host_out,
+                      struct diag *diag)
 {
     struct host *host = mem_alloc(sizeof(*host));
-    struct deployment deployment = {.app = app, .script = app->script};
+
     enum status status = STATUS_OK;
 
     host->app = app;
     host->wakeup = -1;
     host->server_id = db_server_id(app->db);
-    if (options != NULL)
-        host->options = *options;
+    host->options = *options;
     host->cleanup.scopes = CLEANUP_SCRIPTS |
                            (host->options.supervised ? 0 : CLEANUP_SHARED);
     host->cleanup.host = host;
     app->chains = chain_watch_new();
+    host_reads_open(host);
     host_tasks_init(host);
     host->env = declared_consumer_env(app);
     host->env.pending_commit = &host->pending_commit;
     host->env.pages = &host->pages;
     host->env.cached_bytes = &host->cached_bytes;
     host->env.slot = host->options.slot;
-    script_watch(app->script, host->options.slot);
+    if (app->script != NULL)
+        script_watch(app->script, host->options.slot);
     host->env.instance = host->lease.coordinator.id;
     coordinator_init(&host->lease.coordinator, app->db,
                      &(struct coordinator_times){
@@ -97,27 +90,32 @@ enum status host_open(struct application *app,
                          .rebalance = app->settings->lease_rebalance_us,
                      },
                      app->settings->partitions, &app->ids,
-                     host->options.instance_id);
+                     standing->files.instance);
+    host_release_open(host, standing);
+    host->release.prepared = !options->joins;
     host->backoff = backoff_make(RECOVER_FIRST_US, CLOCK_SECOND);
     host->pace = pace_make(app->settings->poll_min_us,
                            app->settings->poll_max_us);
     host_topics_init(host);
-    host->consumers = host_make_consumers(host, app->script, &host->nconsumers);
+    if (!host_stands_by(host))
+        host->consumers = host_make_consumers(host, app->script,
+                                              &host->nconsumers);
     for (size_t i = 0; host->options.replaces && i < host->nconsumers; i++) {
         consumer_keep_halt(&host->consumers[i].declared.consumer);
         recovery_suspect_parked(&host->consumers[i].declared.consumer);
     }
-    for (size_t i = 0; host->options.deployed && i < host->nconsumers; i++)
+    for (size_t i = 0; host->options.joins && i < host->nconsumers; i++)
         consumer_join(&host->consumers[i].declared.consumer);
     host_shadow_open(host, NULL);
-    deployment.newest = host->options.newest;
-    status = host_start_all(host, host->options.deployed ? NULL : &deployment,
-                            diag);
-    if (status == STATUS_OK)
-        status = host_rollback_open(host, diag);
+    if (!host_stands_by(host))
+        status = start_all(host, diag);
     if (status == STATUS_OK)
         status = host_lease_open(host, diag);
+    if (status == STATUS_OK)
+        status = host_release_announce(host, diag);
     if (status != STATUS_OK) {
+        standing->files = host->release.standing.files;
+        host->release.standing.files = (struct candidate){.since = 0};
         host_free(host);
         return status;
     }
@@ -129,8 +127,11 @@ enum status host_open(struct application *app,
 static enum status leave(struct host *host, struct diag *diag)
 {
     enum status status = host_save(host, diag);
-    enum status left = host_lease_close(host,
-                                        status == STATUS_OK ? diag : NULL);
+    enum status left;
+
+    if (status == STATUS_OK)
+        status = host_release_close(host, diag);
+    left = host_lease_close(host, status == STATUS_OK ? diag : NULL);
 
     return status == STATUS_OK ? left : status;
 }
@@ -208,12 +209,21 @@ static enum status step_consumers(struct host *host, enum status status,
         struct host_consumer *hosted = &host->consumers[i];
         enum status own;
 
-        if (hosted->stalled)
+        if (hosted->stalled || host_holds(hosted)) {
+            hosted->advances = false;
+            hosted->is_stuck = true;
             continue;
-        if (status == STATUS_OK)
-            status = host_live_share_queries(host, i, worked, diag);
-        if (host_round_ends(status))
-            break;
+        }
+        if (handler_reads_has(host->app->reads,
+                              hosted->declared.declaration->name, NULL) &&
+            host_reads_hold(host)) {
+            *worked = true;
+            continue;
+        }
+        /* A projection that follows it may allow more in the next round. */
+        *worked |= host_reads_limit(host, hosted) <
+                   hosted->topic->watch.mark.mark;
+
         host_meter_begin(host, hosted);
         own = host_step_consumer(host, hosted, worked);
         host_meter_end(host, hosted, own == STATUS_OK);
@@ -234,6 +244,8 @@ static enum status step_tasks(struct host *host, enum status status,
 {
     struct diag ignored;
 
+    if (*worked && host_reads_hold(host))
+        return status;
     if (status == STATUS_OK)
         return host_tasks_step(host, worked, diag);
     if (!host_round_ends(status))
@@ -264,7 +276,7 @@ static enum status prepare_round(struct host *host, bool *worked,
                                  struct diag *diag)
 {
     const bool refreshes = host_refresh_is_due(host);
-    enum status status = refreshes ? host_rollback_step(host, diag) : STATUS_OK;
+    enum status status = host_prepare(host, diag);
     bool hurried;
 
     if (status == STATUS_OK && refreshes)
@@ -292,13 +304,31 @@ static enum status prepare_round(struct host *host, bool *worked,
     return status;
 }
 
+/* A host that stands by only sends its heartbeats. */
+static enum status stand_by(struct host *host, struct host_progress *progress,
+                            struct diag *diag)
+{
+    if (host_refresh_is_due(host))
+        host_release_poll_soon(host);
+    host->refresh_owed = host->worked = false;
+    host->hurry = (struct host_hurry){.active = false};
+    host->marked_at = clock_monotonic();
+    progress->idle = true;
+    return host_lease_step(host, diag);
+}
+
 /* Consumers that have caught up go first, in shared transactions. Each consumer
  * then gets one step, and the features' tasks, such as jobs, follow. */
 enum status host_step(struct host *host, struct host_progress *progress,
                       struct diag *diag)
 {
     bool worked = false;
-    enum status status = prepare_round(host, &worked, diag);
+    enum status status = host_release_step(host, diag);
+
+    if (status == STATUS_OK && host_stands_by(host))
+        return stand_by(host, progress, diag);
+    if (status == STATUS_OK)
+        status = prepare_round(host, &worked, diag);
 
     if (status == STATUS_OK)
         status = host_live_step(host, &worked, diag);

@@ -7,6 +7,7 @@
 #define HOST_RUN_HOST_HOST_H
 
 #include "app/application.h"
+#include "run/host/host_release.h"
 
 #include <signal.h>
 
@@ -25,31 +26,22 @@ struct host_options {
     /** This worker replaces another in a running host. Halted consumers stay
      * halted, because only a start of the whole host retries them. */
     bool replaces;
-    /** An earlier worker has deployed these scripts
-     * (app/deploy/apply/deployment.h). This one changes no projection's table,
-     * and runs only the consumers that the scripts still own. The application
-     * is opened without APPLICATION_TABLES.
-     */
-    bool deployed;
-    /** The start has left the deployment to hosts with later scripts; it
-     * implies `deployed`. */
-    bool yields;
-    /** It yields to bring partitions to one position, so other owners are no
-     * error. */
-    bool levels;
+    /** An earlier worker has made this host's start, so this one deploys
+     * nothing at once. The application is opened without APPLICATION_TABLES. */
+    bool joins;
     /** It keeps running, so a consumer whose table is locked can start later.
      */
     bool stays;
-    int64_t newest; /* see struct deployment */
-    const volatile sig_atomic_t
-        *stop; /* with `yields`: ends the start's wait */
+    /** Optional. Called whenever a member of the report changes. */
+    void (*reports)(void *arg, const struct host_release_report *report);
+    void *reports_arg;
     /** Called by host_run between rounds to wait at most `us` microseconds.
      * Returns true, early, if there may be new work. It may also return false
      * early. With NULL, the host waits for the database (run/upkeep/wake.h). */
     bool (*wait)(void *arg, int64_t us);
     void *wait_arg;
-    /** Optional. Called by host_run between rounds, and may switch the scripts
-     * (run/host/reload.h). Its status is handled like a round's. */
+    /** Optional. Called by host_run between rounds, and may request a reload
+     * (run/host/host_release.h). Its status is handled like a round's. */
     enum status (*between)(void *arg, struct host *host, struct diag *diag);
     void *between_arg;
     /** Called by host_run with the cause when a database outage begins or a
@@ -65,9 +57,11 @@ struct host_options {
 
 /** Registers the consumers, and retries those halted with APPLY_ERROR unless
  * `replaces` is set. The application must have a database, tables and scripts.
- * It and everything that `options` points to must outlive the host. */
+ * It and everything that `options` points to must outlive the host. The host
+ * takes standing->files only if it opens. run/host/start.h calls this. */
 enum status host_open(struct application *app,
-                      const struct host_options *options, struct host **host,
+                      const struct host_options *options,
+                      struct host_standing *standing, struct host **host,
                       struct diag *diag) MUST_CHECK;
 /** Saves the cached checkpoints, releases the leases and frees the host.
  * Retries locks and lost connections for at most half of stop_timeout. */

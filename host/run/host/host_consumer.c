@@ -2,7 +2,7 @@
 #include "app/declared_table.h"
 #include "app/deploy/apply/deploy_tables.h"
 #include "app/deploy/apply/renaming.h"
-#include "app/deploy/facts/dropped_types.h"
+#include "app/deploy/plan/stored_moves.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/rebuild_run.h"
 #include "base/memory.h"
@@ -16,6 +16,7 @@
 #include "model/http/caller.h"
 #include "model/saga/saga_table.h"
 #include "run/host/host_parts.h"
+#include "run/host/host_reads.h"
 
 /* Minimum interval between a consumer's log lines about being fenced. */
 #define FENCED_LOG_US (10 * CLOCK_SECOND)
@@ -36,7 +37,7 @@ void host_free_consumers(struct host *host)
     for (size_t i = 0; i < host->nconsumers; i++)
         host_free_consumer(host, &host->consumers[i]);
     page_cache_clear(&host->pages);
-    host->live.stateless_until = 0; /* new scripts may bring new routines */
+
     mem_free(host->consumers);
     host->consumers = NULL;
     host->nconsumers = 0;
@@ -121,10 +122,10 @@ static enum status move_saga(struct application *app, struct consumer *c,
     return checkpoint_cache_reload(c, diag);
 }
 
-/* A projection that a failover has lost has no owner. If its tables cannot be
- * prepared, it stalls as if it had another one. */
-static enum status check_owner(struct host *host, struct host_consumer *hosted,
-                               struct diag *diag)
+/* Prepares the tables of a projection that a failover has lost. If that fails,
+ * only this projection stalls. */
+static enum status restore_lost(struct host *host, struct host_consumer *hosted,
+                                struct diag *diag)
 {
     struct consumer *c = &hosted->declared.consumer;
     bool lost = false;
@@ -137,13 +138,7 @@ static enum status check_owner(struct host *host, struct host_consumer *hosted,
         host_tasks_notify(host, HOST_ROWS_LOST);
         c->declaration.superseded = status != STATUS_OK &&
                                     !backoff_helps(status);
-        return status;
     }
-    if (status == STATUS_OK)
-        status = db_begin_read(c->env->db, diag);
-    if (status == STATUS_OK)
-        status = declared_owns(c, diag);
-    db_rollback(c->env->db);
     return status;
 }
 
@@ -197,10 +192,13 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
     if (status != STATUS_OK || !ready)
         return status;
     hosted->table_in_use = false;
+    status = declared_is_current(&declared->consumer, diag);
+    if (status != STATUS_OK)
+        return status;
     status = projection_rename_for(host->app, declared->declaration, diag);
     if (backoff_helps(status)) /* the next steps report a refusal */
         return wait_for_table(host, hosted, status, diag);
-    status = check_owner(host, hosted, diag);
+    status = restore_lost(host, hosted, diag);
     if (status == STATUS_OK)
         status = declared_table_on_change(host->app, declared->declaration,
                                           &recreate, diag);
@@ -249,7 +247,8 @@ static enum status start_in_order(struct host *host,
     if (status != STATUS_OK || hosted->started)
         return status;
     status = start_hosted(host, hosted, diag);
-    /* Otherwise the host would briefly take partitions from the owner. */
+    if (hosted->declared.consumer.declaration.outdated)
+        return STATUS_OK; /* the first round switches */
     hosted->stalled = hosted->declared.consumer.declaration.superseded;
     /* A superseded consumer or a locked table does not fail the start. The
      * first round stalls the consumer, and the others run. */
@@ -292,8 +291,8 @@ void host_start_consumers(struct host *host)
 
         if (!hosted->started)
             status = host_start_late(host, hosted, &hosted->error);
-        if (status != STATUS_OK && !backoff_helps(status))
-            host_stall(host, hosted);
+        if (!backoff_helps(status))
+            status = host_handle_error(host, hosted, status, NULL);
         if (host_round_ends(status))
             return; /* the next round continues */
     }
@@ -352,6 +351,8 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
                                 bool *worked, struct diag *diag)
 {
     struct consumer *consumer = &hosted->declared.consumer;
+    struct high_water_mark mark = hosted->topic->watch.mark;
+    const int64_t limit = host_reads_limit(host, hosted);
     bool steps;
     enum status status = host_table_step(hosted, &steps, worked, diag);
 
@@ -365,19 +366,21 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
         status = rebuild_reset_if_asked(consumer, worked, diag);
     if (status != STATUS_OK || *worked)
         return status;
+    if (hosted->level_to > 0 && hosted->level_to < mark.mark)
+        mark.mark = hosted->level_to;
+    if (limit < mark.mark)
+        mark.mark = limit;
     if (hosted->declared.route != NULL)
-        status = hosted->declared.routing->step(
-            hosted->declared.route, consumer, &hosted->topic->watch.mark,
-            worked, diag);
+        status = hosted->declared.routing->step(hosted->declared.route,
+                                                consumer, &mark, worked, diag);
     else if (hosted->declared.caller != NULL)
-        status = caller_step(hosted->declared.caller, consumer,
-                             &hosted->topic->watch.mark, worked, diag);
+        status = caller_step(hosted->declared.caller, consumer, &mark, worked,
+                             diag);
     else
-        status = step_consumer(consumer, &hosted->topic->watch.mark, worked,
-                               diag);
+        status = step_consumer(consumer, &mark, worked, diag);
     if (status == STATUS_OK && missed_is_due(consumer))
         status = missed_step(consumer,
-                             dropped_types_key(hosted->declared.declaration),
+                             stored_moves_key(hosted->declared.declaration),
                              worked, diag);
 
     if (status == STATUS_OK && *worked && host->lose_answer)
@@ -414,6 +417,16 @@ enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
         host_sources_allow(host, hosted, worked))
         status = run_consumer(host, hosted, &applied, &hosted->error);
     *worked |= applied;
+    hosted->advances = applied;
+    hosted->is_stuck = !applied &&
+                       consumer_is_behind(consumer,
+                                          hosted->topic->watch.mark.mark);
+    if (status == STATUS_OK && hosted->declared.caller != NULL &&
+        caller_take_lack(hosted->declared.caller)) {
+        hosted->yields_until = clock_monotonic() +
+                               host->app->settings->lease_duration_us;
+        status = host_yield(host, hosted, &hosted->error);
+    }
     if (status == STATUS_OK && applied) {
         hosted->stall_logged = STATUS_OK;
         hosted->failed_in_rebuild = false;

@@ -3,6 +3,7 @@
 #include "app/application_steps.h"
 #include "app/rebuild/owed_tables.h"
 #include "driver/db/db_script_watch.h"
+#include "model/sql/sql_words.h"
 #include "run/host/host_parts.h"
 #include "run/host/index_builder.h"
 #include "store/schema/index_build.h"
@@ -33,17 +34,32 @@ struct host_indexes {
     int64_t seen_at;                 /* monotonic */
 };
 
+/* The readers are looked up only after a timeout, which is rare. */
+static bool may_read(void *self, struct text sql)
+{
+    const struct owed_list *owed = &((struct host_indexes *)self)->owed;
+
+    for (size_t i = 0; i < owed->nreaders; i++)
+        if (sql_words_have(sql, owed->readers[i]))
+            return true;
+    return owed->nreaders == 0;
+}
+
 static enum status read_owed(struct host_indexes *own, struct diag *diag)
 {
     struct db *db = own->host->app->db;
     struct owed_list *owed = &own->owed;
-    const enum status status = owed_indexes_list(db, owed, diag);
+    enum status status = owed_indexes_list(db, owed, diag);
     size_t kept = 0;
 
     for (size_t i = 0; i < owed->count; i++)
         if (owed->tables[i].owned)
             owed->tables[kept++] = owed->tables[i];
     owed->count = kept;
+    if (status == STATUS_OK && own->watch.excused)
+        status = owed_indexes_read_readers(db, owed, diag);
+    own->watch.may_read = may_read;
+    own->watch.arg = own;
     own->known = status == STATUS_OK;
     own->polled_at = clock_monotonic();
     own->watch.seen &= !own->known || kept > 0;

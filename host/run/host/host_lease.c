@@ -92,6 +92,9 @@ static enum status poll_leases(struct host *host, struct diag *diag)
 
     if (status != STATUS_OK || !acts)
         return status;
+    status = host_release_allows_claims(host, &acts, diag);
+    if (status != STATUS_OK || !acts)
+        return status;
     status = save_changing(host, diag);
     return status == STATUS_OK ? coordinator_act(coordinator, diag) : status;
 }

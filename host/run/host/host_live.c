@@ -4,17 +4,11 @@
 #include "engine/core/poll.h"
 #include "engine/step/shared.h"
 #include "run/host/host_parts.h"
-#include "sql_statements.h"
 #include "store/topic/filter_union.h"
 
 /* For this duration after a consumer that has caught up gets a message,
  * projections with a backlog keep their batches short. */
 #define LIVE_TRAFFIC_US (2 * CLOCK_SECOND)
-
-/* No database reports a new routine or trigger, so a busy host looks this
- * often.
- */
-#define STATELESS_US (10 * CLOCK_SECOND)
 
 /* The consumers of one topic: `first` and those after it with the same topic.
  */
@@ -33,7 +27,7 @@ static const struct consumer *consumer_of(const struct host_consumer *hosted)
 static bool follows(const struct host_consumer *hosted, int64_t position)
 {
     return hosted->started && !hosted->stalled && !hosted->reload &&
-           consumer_follows(consumer_of(hosted), position);
+           !hosted->held && consumer_follows(consumer_of(hosted), position);
 }
 
 static bool may_join(const struct host_consumer *hosted)
@@ -189,7 +183,7 @@ static enum status serve(struct readers *readers, bool *worked,
     for (struct host_consumer *f = next_follower(readers, NULL); f != NULL;
          f = next_follower(readers, f))
         if (may_join(f))
-            (void)shared_offer(&readers->shared, &f->declared.consumer);
+            shared_offer(&readers->shared, &f->declared.consumer);
     return run_shared(host, &readers->shared, worked, diag);
 }
 
@@ -241,85 +235,4 @@ enum status host_live_step(struct host *host, bool *worked, struct diag *diag)
     for (size_t i = 0; i < host->ntopics; i++)
         host->topics[i]->served = host->topics[i]->watch.mark.mark;
     return status;
-}
-
-/* --- consumers that run queries ------------------------------------------- */
-
-static bool is_behind(const struct host_consumer *hosted)
-{
-    return hosted->started && !hosted->stalled &&
-           consumer_is_behind(consumer_of(hosted),
-                              hosted->topic->watch.mark.mark);
-}
-
-static bool may_join_queries(const struct host_consumer *first,
-                             const struct host_consumer *hosted)
-{
-    const struct consumer *c = consumer_of(hosted);
-
-    return hosted->topic == first->topic && hosted->topic->table == NULL &&
-           follows(hosted, hosted->topic->watch.mark.mark -
-                               SIZE(LIVE_TAIL_POSITIONS) - 1) &&
-           may_join(hosted) &&
-           applier_sharing(&c->applier) == APPLIER_QUERIES &&
-           c->applier.ops->has_effects ==
-               consumer_of(first)->applier.ops->has_effects;
-}
-
-/* Returns the next consumer that has messages to read, starting at `from`, if
- * it may join `first`. No member may overtake a consumer that stays alone,
- * because its queries would miss that consumer's rows. */
-static struct host_consumer *next_querier(struct host *host,
-                                          const struct host_consumer *first,
-                                          struct host_consumer *from)
-{
-    for (; from < host->consumers + host->nconsumers; from++)
-        if (is_behind(from))
-            return may_join_queries(first, from) ? from : NULL;
-    return NULL;
-}
-
-/* If the check fails, the consumers commit alone. */
-static enum status check_stateless(struct host *host, struct diag *diag)
-{
-    struct db *db = host->app->db;
-    int64_t found = 0;
-    bool any;
-    enum status status;
-
-    if (clock_monotonic() < host->live.stateless_until ||
-        catalog_raw(db_dialect(db), SQL_TRANSACTION_STATE).data == NULL)
-        return STATUS_OK;
-    status = db_query_int64(db, SQL(TRANSACTION_STATE), &found, &any, diag);
-    host->live.stateless = status == STATUS_OK && found == 0;
-    host->live.stateless_until = clock_monotonic() + STATELESS_US;
-    return is_disconnected(status) ? status : STATUS_OK;
-}
-
-enum status host_live_share_queries(struct host *host, size_t index,
-                                    bool *worked, struct diag *diag)
-{
-    struct host_consumer *first = &host->consumers[index];
-    struct shared shared = {.mark = &first->topic->watch.mark,
-                            .busy = host->live.busy,
-                            .queries = true};
-    bool undone;
-    enum status status;
-
-    if (!host->env.live || !is_behind(first) ||
-        !may_join_queries(first, first) ||
-        next_querier(host, first, first + 1) == NULL ||
-        (!host->live.stateless &&
-         clock_monotonic() < host->live.stateless_until))
-        return STATUS_OK;
-    status = pending_commit_wait(&host->pending_commit, &undone, diag);
-    *worked |= undone;
-    if (status == STATUS_OK && !undone)
-        status = check_stateless(host, diag);
-    if (status != STATUS_OK || undone || !host->live.stateless)
-        return status;
-    for (struct host_consumer *f = first;
-         f != NULL && shared_offer(&shared, &f->declared.consumer);)
-        f = next_querier(host, first, f + 1);
-    return run_shared(host, &shared, worked, diag);
 }

@@ -21,10 +21,6 @@ struct host_live {
         followed_at; /* when a consumer that had caught up last got a message */
     int64_t shared;  /* shared transactions that have committed messages */
     bool busy;       /* the round began soon after such a message */
-    /* Whether consumers that run queries may share, and until when that holds;
-     * see transaction_state.sql. */
-    bool stateless;
-    int64_t stateless_until;
 };
 
 /** Shows a test which optimizations have run since the host was opened. */
@@ -47,11 +43,5 @@ enum status host_live_read_mark(struct host *host, struct host_topic *topic,
  * of the connection; the consumers' own steps meet any other error again. */
 enum status host_live_step(struct host *host, bool *worked,
                            struct diag *diag) MUST_CHECK;
-
-/** Call it before the step of consumer `index`. If that consumer runs queries,
- * applies its page together with those of its like that follow it. Returns what
- * host_live_step returns. */
-enum status host_live_share_queries(struct host *host, size_t index,
-                                    bool *worked, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,6 +1,5 @@
 #include "base/memory.h"
 #include "engine/core/attempt_slot.h"
-#include "engine/rows/owner.h"
 #include "engine/step/fire_schedule.h"
 #include "run/host/host_deadlines.h"
 #include "run/host/host_parts.h"
@@ -173,32 +172,6 @@ static bool mark_can_wait(const struct host *host,
     return host->worked && some && (each ? fresh : age < MARK_PAUSE_US);
 }
 
-/* A reload does not fence the host's own workers, and one that has switched may
- * emit events that only the new scripts handle. So a worker keeps its previous
- * mark unless its scripts still own the topic's consumers. */
-enum status host_hold_mark(struct host *host, struct host_topic *topic,
-                           int64_t previous, struct diag *diag)
-{
-    if (topic->watch.mark.mark <= previous ||
-        !attempt_slot_is_reloading(host->options.slot))
-        return STATUS_OK;
-    for (size_t i = 0; i < host->nconsumers; i++) {
-        const struct consumer *c = &host->consumers[i].declared.consumer;
-        struct owner owner;
-        enum status status;
-
-        if (host->consumers[i].topic != topic || c->leases.count == 0)
-            continue;
-        status = owner_read(host->app->db, &c->name, &owner, diag);
-        if (status == STATUS_OK && owner_allows(&owner, c->declaration.version))
-            continue;
-        topic->watch.mark.mark = previous;
-        topic->announced = true;
-        return status;
-    }
-    return STATUS_OK;
-}
-
 static enum status poll_mark(struct host *host, struct host_topic *topic,
                              struct diag *diag)
 {
@@ -280,8 +253,6 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
         if (status == STATUS_OK && appended && topic == host->topics[0])
             status = mark_follow_counter(host->app->db, &topic->watch.mark,
                                          diag);
-        if (status == STATUS_OK)
-            status = host_hold_mark(host, topic, previous, diag);
     }
     if (wrote)
         report_write(host, appended && events->mark > before);

@@ -6,18 +6,17 @@
 #define HOST_RUN_HOST_HOST_PARTS_H
 
 #include "app/declared_consumer.h"
-#include "app/deploy/apply/adoption.h"
 #include "app/deploy/apply/deployment.h"
 #include "app/feature.h"
 #include "base/backoff.h"
 #include "engine/batch/pending_commit.h"
 #include "run/host/host.h"
 #include "run/host/host_deadlines.h"
+#include "run/host/host_hold.h"
 #include "run/host/host_hurry.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_live.h"
 #include "run/host/host_meter.h"
-#include "run/host/host_rollback.h"
 #include "run/host/host_shadow.h"
 #include "run/host/host_tables.h"
 #include "run/host/host_tags.h"
@@ -58,12 +57,15 @@ struct host_consumer {
     /* stalled by `error`, which a quick retry cannot fix */
     bool stalled;
     enum status stall_logged; /* the kind of error that was logged, or OK */
-    struct adoption
-        absence; /* tracks the absence of hosts that run the owning version */
+    bool advances;            /* its last step did some work */
+    bool is_stuck;            /* it did none, although it was behind */
+    bool held;                /* see run/host/host_hold.h */
+    int64_t level_to;         /* while it is held: it may run up to here */
     /* failed during a rebuild, with no progress since */
     bool failed_in_rebuild;
     struct backoff stall_backoff; /* the wait before each retry */
     int64_t stalled_until;        /* monotonic */
+    int64_t yields_until;         /* monotonic; see host_yield */
     bool reload;                  /* its checkpoint cache is outdated */
     int64_t fenced;               /* times fenced since the last log line */
     int64_t fenced_logged_at;     /* monotonic; 0: never */
@@ -102,7 +104,8 @@ struct host {
     struct host_hurry hurry;
     struct host_tasks tasks;
     struct host_tags tags;
-    struct host_rollback rollback;
+    struct host_release release;
+    struct host_hold hold;
     struct host_shadow *shadow;
     struct host_meter *meter; /* NULL until host_run */
     int wakeup; /* an eventfd; -1 until a background thread needs it */
@@ -138,8 +141,11 @@ bool host_carried_is_current(const struct host *host);
 /** Stalls one consumer after a lasting error. Logs each new kind of error, and
  * lets other instances take its partitions until it is retried. */
 void host_stall(struct host *host, struct host_consumer *hosted);
-/** Whether this host has adopted a stalled consumer, and not yet retried it. */
-bool host_awaits_adopted(const struct host *host);
+/** For a listener whose call this host cannot make. Returns CONFIG, which
+ * stalls it, while another host runs it, and for one lease at most. */
+enum status host_yield(struct host *host, struct host_consumer *hosted,
+                       struct diag *diag) MUST_CHECK;
+
 /** Handles the status of a consumer's step; hosted->error has the details. A
  * transient error is returned with the consumer's name. Any other error stalls
  * the consumer, and OK is returned. */
@@ -180,11 +186,6 @@ static inline bool host_awaits_repair(const struct host *host,
            diag->blame == BLAME_HOST;
 }
 
-/** Starts the consumers and tasks, and then activates them unless `deployment`
- * is NULL. */
-enum status host_start_all(struct host *host,
-                           const struct deployment *deployment,
-                           struct diag *diag) MUST_CHECK;
 /** Starts all consumers of a new host, and checks their checkpoints. */
 enum status host_open_consumers(struct host *host,
                                 struct diag *diag) MUST_CHECK;
@@ -269,10 +270,7 @@ void host_fill_forget(struct host *host);
 
 /** Polls the marks that are due, and logs transactions that block them. */
 enum status host_advance_marks(struct host *host, struct diag *diag) MUST_CHECK;
-/** Puts a mark back to `previous` if a reload is replacing a consumer of the
- * topic. Call it after the mark is read. */
-enum status host_hold_mark(struct host *host, struct host_topic *topic,
-                           int64_t previous, struct diag *diag) MUST_CHECK;
+
 /** Whether a mark was behind its topic's end at the last poll. */
 bool host_marks_are_behind(const struct host *host);
 /** Whether a mark is behind its topic's end and another host is responsible for

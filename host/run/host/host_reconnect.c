@@ -76,7 +76,7 @@ static enum status restore_registrations(struct host *host, struct diag *diag)
         status = restore_registration(host, &host->consumers[i], diag);
         lost |= host->consumers[i].added && !host->consumers[i].started;
     }
-    if (status != STATUS_OK)
+    if (status != STATUS_OK || host_stands_by(host))
         return status;
     host_tasks_notify(host, HOST_ROWS_LOST);
     status = deploy_tables_prepare(app, app->script, app->script, diag);
@@ -96,7 +96,7 @@ static void forget(struct host *host)
     host_topics_forget(host);
     host_lease_poll_soon(host);
     host_shadow_forget(host);
-    host_rollback_interrupt(host);
+    host_release_doubt(host);
     host_fill_forget(host);
     host->tags = (struct host_tags){.poll_at = 0};
     cleanup_forget(&host->cleanup);

@@ -1,3 +1,4 @@
+#include "app/handler_reads.h"
 #include "base/buffer.h"
 #include "engine/rows/undelivered.h"
 #include "engine/step/retry_turn.h"
@@ -104,9 +105,7 @@ enum status host_stalled(const struct host *host, struct diag *diag)
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct host_consumer *hosted = &host->consumers[i];
 
-        if (hosted->stalled &&
-            !(host->options.levels &&
-              hosted->declared.consumer.declaration.superseded))
+        if (hosted->stalled)
             return diag_set(
                 diag, hosted->error.status, "%s '%s' is stalled: %s",
                 hosted->declared.consumer.name.type,
@@ -143,5 +142,10 @@ enum status host_report(const struct host *host, struct diag *diag)
 
     if (status == STATUS_OK)
         status = report_waiting(host, diag);
-    return status == STATUS_OK ? host_tasks_report(host, diag) : status;
+    if (status == STATUS_OK)
+        status = host_tasks_report(host, diag);
+    if (status != STATUS_OK &&
+        *handler_reads_obstacle(host->app->reads) != '\0')
+        diag_append(diag, "; %s", handler_reads_obstacle(host->app->reads));
+    return status;
 }

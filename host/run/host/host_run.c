@@ -111,7 +111,7 @@ static void log_waiting(struct host *host)
 static bool expects_work(const struct host *host)
 {
     return host_marks_are_left(host) || !host_deadlines_are_idle(host) ||
-           host_awaits_adopted(host);
+           !host_release_is_idle(host);
 }
 
 /* The run also waits for the partitions of other instances, including dead ones
@@ -164,6 +164,8 @@ enum status host_run_until_idle(struct host *host,
     while (!done && !*stop) {
         (void)host_wakeup_take(host); /* this round serves it */
         status = host_step(host, &progress, diag);
+        if (status == STATUS_OK)
+            status = host_release_report_failure(host, diag);
         if (fn != NULL)
             fn(arg, &progress);
         if (status == STATUS_OK && progress.idle && !host_tasks_are_idle(host))

@@ -8,6 +8,7 @@
 #include "run/host/host_indexes.h"
 #include "run/host/host_parts.h"
 #include "store/schema/table_swap.h"
+#include "store/topic/read_model_topic.h"
 
 #define POLL_US     (CLOCK_SECOND / 4)
 #define POLL_END_US (CLOCK_SECOND / 50)
@@ -25,7 +26,9 @@ struct shadow_watch {
     bool known; /* the consumers agree with `stored` */
     /* the projection was switched after these scripts were loaded */
     bool overtaken;
-    bool waits; /* the live version waits for the shadow */
+    bool was_read;   /* `stored` is no longer empty */
+    bool has_loaded; /* load_former has tried */
+    bool waits;      /* the live version waits for the shadow */
     int64_t poll_at, retry_at;
     int64_t snapshot_wait_us;
     /* The script that runs the live version; NULL if no script can. */
@@ -76,6 +79,13 @@ static void close_unused_scripts(struct host_shadow *all)
     all->nreplaced = kept;
 }
 
+static void keep_script(struct host_shadow *all, struct script *script)
+{
+    all->replaced = mem_grow(all->replaced, all->nreplaced + 1,
+                             sizeof(struct script *));
+    all->replaced[all->nreplaced++] = script;
+}
+
 static struct script *served_by(const struct host_shadow *all,
                                 const struct declaration *d)
 {
@@ -87,9 +97,11 @@ static struct script *served_by(const struct host_shadow *all,
 
 void host_shadow_open(struct host *host, struct script *replaced)
 {
-    size_t count;
-    const struct declaration *list = script_declarations(host->app->script,
-                                                         &count);
+    size_t count = 0;
+    const struct declaration *list = host_stands_by(host)
+                                         ? NULL
+                                         : script_declarations(
+                                               host->app->script, &count);
     struct host_shadow *all = host->shadow, prior;
 
     if (all == NULL)
@@ -97,7 +109,9 @@ void host_shadow_open(struct host *host, struct script *replaced)
     prior = *all;
     all->count = 0;
     all->watches = mem_alloc(count * sizeof(*all->watches) + 1);
-    for (const struct declaration *d = list; d < list + count; d++) {
+    for (size_t n = 0; n < count; n++) {
+        const struct declaration *d = &list[n];
+
         if (!declaration_is_projection(d))
             continue;
         for (size_t i = 0; i < host->nconsumers; i++)
@@ -111,11 +125,8 @@ void host_shadow_open(struct host *host, struct script *replaced)
         };
     }
     free_watches(&prior);
-    if (replaced == NULL)
-        return;
-    all->replaced = mem_grow(all->replaced, all->nreplaced + 1,
-                             sizeof(struct script *));
-    all->replaced[all->nreplaced++] = replaced;
+    if (replaced != NULL)
+        keep_script(all, replaced);
 }
 
 void host_shadow_free(struct host *host)
@@ -213,17 +224,45 @@ static const struct declaration *declared_in(const struct script *script,
     return NULL;
 }
 
+static bool has_same(const struct declaration *list, size_t count,
+                     const struct declaration *reader)
+{
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(list[i].name, reader->name) == 0)
+            return text_equal(text_of(list[i].logic), text_of(reader->logic));
+    return false;
+}
+
+bool host_shadow_is_awaited(const struct host *host,
+                            const struct declaration *projection,
+                            const struct declaration *reader)
+{
+    for (size_t i = 0; i < host->shadow->count; i++) {
+        const struct shadow_watch *w = &host->shadow->watches[i];
+        const struct event_types *types;
+        const struct declaration *list;
+        size_t count;
+
+        if (w->serving == host->app->script ||
+            strcmp(w->declared->name, projection->name) != 0)
+            continue;
+        if (w->serving == NULL)
+            return true;
+        list = script_declarations(w->serving, &count);
+        types = script_event_types(w->serving);
+        return !has_same(list, count, reader) &&
+               !has_same(types->listeners, types->nlisteners, reader);
+    }
+    return false;
+}
+
 static bool can_serve(const struct shadow_watch *w, const struct declaration *d)
 {
-    enum fingerprint_verdict verdict;
-
     if (d == NULL)
         return false;
-    verdict = registry_verdict(&w->stored.live, &d->fingerprint);
-    if (w->overtaken)
-        return verdict == FINGERPRINT_EQUAL;
-    return verdict != FINGERPRINT_CHANGED &&
-           !(verdict == FINGERPRINT_REBUILD_DUE && d->rebuild_on_change);
+    return w->overtaken ? registry_verdict(&w->stored.live, &d->fingerprint) ==
+                              FINGERPRINT_EQUAL
+                        : side_by_side_can_update(&w->stored.live, d);
 }
 
 bool host_shadow_may_switch(const struct host_consumer *hosted)
@@ -237,23 +276,53 @@ bool host_shadow_may_switch(const struct host_consumer *hosted)
             can_serve(w, hosted->declared.declaration));
 }
 
-static struct script *choose_serving(struct host *host,
+static struct script *former_serving(const struct host_shadow *all,
                                      const struct shadow_watch *w)
 {
-    const struct host_shadow *all = host->shadow;
-    struct script *current = host->app->script;
-    bool fits = can_serve(w, w->declared);
-
-    if (!side_by_side_defers(&w->stored, w->declared) &&
-        (fits || (w->serving == current && !w->overtaken)))
-        return current;
     /* Older scripts may be kept only for another projection. */
     if (can_serve(w, declared_in(w->served, w)))
         return w->served;
     for (size_t i = 0; i < all->nreplaced; i++)
         if (can_serve(w, declared_in(all->replaced[i], w)))
             return all->replaced[i];
-    return fits ? current : NULL;
+    return NULL;
+}
+
+/* Another host's values, from its environment, may have started the rebuild. */
+static bool needs_former(const struct host *host, const struct shadow_watch *w)
+{
+    return side_by_side_defers(&w->stored, w->declared) ||
+           (!can_serve(w, w->declared) &&
+            (w->serving != host->app->script || w->overtaken ||
+             w->stored.phase == SHADOW_BUILDING));
+}
+
+static struct script *choose_serving(struct host *host,
+                                     const struct shadow_watch *w)
+{
+    struct script *current = host->app->script;
+    struct script *former = needs_former(host, w)
+                                ? former_serving(host->shadow, w)
+                                : current;
+
+    return former == NULL && can_serve(w, w->declared) ? current : former;
+}
+
+/* After a restart, the live version comes from the database. */
+static enum status load_former(struct host *host, struct shadow_watch *w,
+                               struct diag *diag)
+{
+    struct script *script = NULL;
+    enum status status;
+
+    if (w->has_loaded || w->stored.phase != SHADOW_BUILDING ||
+        !needs_former(host, w) || former_serving(host->shadow, w) != NULL)
+        return STATUS_OK;
+    status = host_release_load_live(host, w->declared->name, &script, diag);
+    w->has_loaded = status == STATUS_OK;
+    if (script != NULL)
+        keep_script(host->shadow, script);
+    return status;
 }
 
 static void remove_consumers(struct host *host, const struct shadow_watch *w,
@@ -333,17 +402,8 @@ static bool arrange_live(struct host *host, struct shadow_watch *w)
                   w->declared->table != NULL ? w->declared->table : "",
                   w->stored.phase == SHADOW_BUILDING
                       ? "it takes over after the switch"
-                      : "reload the current scripts, or run `moontide rebuild` "
-                        "with --rollback or --side-by-side");
-    if (serving != NULL && serving != host->app->script &&
-        side_by_side_is_previous(&w->stored, w->declared))
-        log_write(&host->app->log, LOG_WARN,
-                  &(struct log_about){.consumer = w->declared->name},
-                  "the loaded scripts belong to the kept table %s and are not "
-                  "in effect; the host uses its earlier scripts until it "
-                  "restarts. To deploy them, run `moontide rebuild` with "
-                  "--rollback or --side-by-side",
-                  w->stored.table);
+                      : "restart this host with the settings of the others, or "
+                        "run `moontide rebuild`");
     return true;
 }
 
@@ -370,11 +430,33 @@ static const struct declaration *shadow_declaration(struct shadow_watch *w)
     return d;
 }
 
+/* A shadow replays the topic of a projection only after that one's own rebuild.
+ */
+static bool awaits_source(const struct host_shadow *all,
+                          const struct shadow_watch *w)
+{
+    for (size_t i = 0; i < w->declared->nsources; i++) {
+        const char *read = read_model_topic_projection(w->declared->sources[i]);
+
+        for (size_t n = 0; read != NULL && n < all->count; n++) {
+            const struct shadow_watch *source = &all->watches[n];
+
+            if (strcmp(source->declared->name, read) == 0 &&
+                (!source->was_read ||
+                 (source->stored.phase >= SHADOW_BUILDING &&
+                  source->stored.phase <= SHADOW_SYNCING)))
+                return true;
+        }
+    }
+    return false;
+}
+
 static bool arrange_shadow(struct host *host, struct shadow_watch *w)
 {
     const struct shadow *s = &w->stored;
     bool wanted = s->phase == SHADOW_BUILDING &&
-                  shadow_matches(s, &w->declared->fingerprint);
+                  shadow_matches(s, &w->declared->fingerprint) &&
+                  !awaits_source(host->shadow, w);
     bool same = w->building_epoch == s->row.epoch &&
                 strcmp(w->building_id, s->row.id) == 0;
 
@@ -398,9 +480,12 @@ static enum status refresh(struct host *host, struct shadow_watch *w,
     enum status status = shadow_step_read(&w->stored, diag);
     bool changed;
 
+    if (status == STATUS_OK)
+        status = load_former(host, w, diag);
     w->known = status == STATUS_OK;
     if (status != STATUS_OK)
         return status;
+    w->was_read = true;
     changed = arrange_live(host, w);
     changed |= arrange_shadow(host, w);
     if (changed)

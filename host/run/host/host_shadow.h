@@ -11,6 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct declaration;
 struct host;
 struct script;
 struct host_consumer;
@@ -43,6 +44,12 @@ enum status host_shadow_arrange(struct host *host,
  * and is set if another round should follow. */
 enum status host_shadow_step(struct host *host, bool *worked,
                              struct diag *diag) MUST_CHECK;
+
+/** Whether the reader has changed together with a projection whose new version
+ * is not live yet. */
+bool host_shadow_is_awaited(const struct host *host,
+                            const struct declaration *projection,
+                            const struct declaration *reader);
 
 /** Whether the consumer may run, and no side-by-side rebuild of it is under
  * way. */

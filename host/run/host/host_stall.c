@@ -4,6 +4,7 @@
 #include "engine/step/step.h"
 #include "run/host/host_parts.h"
 #include "run/host/host_shadow.h"
+#include "sql_statements.h"
 
 /* Each retry of a stalled consumer takes its partitions back from other hosts,
  * so retries back off. */
@@ -45,7 +46,6 @@ static void undo_counts(struct host *host, const struct host_consumer *hosted)
 void host_stall(struct host *host, struct host_consumer *hosted)
 {
     const struct consumer *consumer = &hosted->declared.consumer;
-    struct diag why;
 
     if (hosted->stall_backoff.cap_us == 0)
         hosted->stall_backoff = backoff_make(STALL_MIN_US, STALL_MAX_US);
@@ -54,15 +54,7 @@ void host_stall(struct host *host, struct host_consumer *hosted)
                             backoff_next(&hosted->stall_backoff);
     undo_counts(host, hosted);
     stay_away(host, hosted);
-    hosted->absence.adopted = false;
-    /* Only the adoption knows if these scripts are the later ones, and why they
-     * wait. */
-    if (consumer->declaration.superseded && hosted->stall_logged == STATUS_OK &&
-        adoption_try(host->app, &hosted->declared, host_rollback_reason(host),
-                     &hosted->absence, &why) == STATUS_REFUSED)
-        hosted->error = why;
-    if (hosted->absence.adopted)
-        return; /* the error is over, and the retry will end the stall */
+
     if (hosted->stall_logged != hosted->error.status)
         log_write(&host->app->log,
                   consumer->declaration.superseded ? LOG_WARN : LOG_ERROR,
@@ -70,14 +62,6 @@ void host_stall(struct host *host, struct host_consumer *hosted)
                                       .topic = consumer->source},
                   "is stalled: %s", hosted->error.message);
     hosted->stall_logged = hosted->error.status;
-}
-
-bool host_awaits_adopted(const struct host *host)
-{
-    for (size_t i = 0; i < host->nconsumers; i++)
-        if (host->consumers[i].stalled && host->consumers[i].absence.adopted)
-            return true;
-    return false;
 }
 
 enum status host_handle_error(struct host *host, struct host_consumer *hosted,
@@ -89,24 +73,46 @@ enum status host_handle_error(struct host *host, struct host_consumer *hosted,
         return diag_set(
             diag, status, "%s '%s': %s", hosted->declared.consumer.name.type,
             hosted->declared.consumer.name.name, hosted->error.message);
-    if (host_shadow_may_explain(hosted))
+    if (hosted->declared.consumer.declaration.outdated)
+        host_release_poll_soon(host);
+    else if (host_shadow_may_explain(hosted))
         hosted->reload = true;
     else
         host_stall(host, hosted);
     return STATUS_OK;
 }
 
+enum status host_yield(struct host *host, struct host_consumer *hosted,
+                       struct diag *diag)
+{
+    const struct consumer_name *name = &hosted->declared.consumer.name;
+    const struct db_value params[] = {
+        db_string(name->type), db_string(name->name),
+        db_string(host->release.standing.files.host)};
+    bool other = false, undone;
+    int64_t one;
+    enum status status;
+
+    if (clock_monotonic() >= hosted->yields_until)
+        return STATUS_OK;
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
+    if (status == STATUS_OK)
+        status = db_query_int64(host->app->db,
+                                DB_BIND_ALL(SQL_CONSUMER_OTHER_HOST, params),
+                                &one, &other, diag);
+    if (status != STATUS_OK || !other)
+        return status;
+    return diag_set(diag, STATUS_CONFIG,
+                    "this host lacks a secret or an allowed host for its "
+                    "calls, and leaves it to the other hosts");
+}
+
 /* Checks the consumer before it asks for partitions again, so that a failing
  * retry does not disturb other hosts. */
 static enum status begin_again(struct host *host, struct host_consumer *hosted)
 {
-    enum status status = STATUS_OK;
+    enum status status = host_yield(host, hosted, &hosted->error);
 
-    if (hosted->declared.consumer.declaration.superseded ||
-        hosted->declared.consumer.declaration.unowned)
-        status = adoption_try(host->app, &hosted->declared,
-                              host_rollback_reason(host), &hosted->absence,
-                              &hosted->error);
     if (status == STATUS_OK)
         status = host_table_check(hosted, &hosted->error);
     if (status != STATUS_OK)
@@ -129,12 +135,11 @@ enum status host_end_stalls(struct host *host, struct diag *diag)
         struct host_consumer *hosted = &host->consumers[i];
         enum status status;
 
-        if (!hosted->stalled || now < hosted->stalled_until)
+        if (!hosted->stalled || hosted->held || now < hosted->stalled_until)
             continue;
         hosted->stalled = false;
         status = begin_again(host, hosted);
-        if (status == STATUS_OK && hosted->absence.adopted)
-            hosted->stall_logged = STATUS_OK;
+
         status = host_handle_error(host, hosted, status, diag);
         hosted->stalled |= status != STATUS_OK;
         if (status != STATUS_OK)

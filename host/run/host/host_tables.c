@@ -226,7 +226,7 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
                                struct diag *diag)
 {
     struct host_table *t = topic->table;
-    const int64_t previous = topic->watch.mark.mark;
+
     const bool failed = t->news.status != STATUS_OK;
     enum status status = host_wakeup_open(host, diag);
 
@@ -255,7 +255,7 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
         return status;
     }
     publish(host, topic);
-    return host_hold_mark(host, topic, previous, diag);
+    return STATUS_OK;
 }
 
 /* --- consumers ------------------------------------------------------------ */

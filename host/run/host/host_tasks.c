@@ -92,6 +92,14 @@ bool host_tasks_are_idle(const struct host *host)
     return host_tables_are_idle(host);
 }
 
+bool host_tasks_have_calls(const struct host *host)
+{
+    TASK_EACH (t, host, true)
+        if (t->task->has_calls != NULL && t->task->has_calls(t->self))
+            return true;
+    return false;
+}
+
 enum status host_tasks_report(const struct host *host, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -108,9 +116,7 @@ void host_tasks_close(struct host *host, int64_t timeout_us)
     for (int last = 0; last <= 1; last++)
         TASK_EACH (t, host, true)
             if ((t->task->stage == HOST_SENDS) == last)
-                t->task->close(t->self, timeout_us == HOST_RELOADS
-                                            ? t->task->reload_us
-                                            : timeout_us);
+                t->task->close(t->self, timeout_us);
 }
 
 void host_tasks_notify(struct host *host, enum host_notice notice)

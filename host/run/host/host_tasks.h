@@ -21,9 +21,8 @@ enum host_notice {
     HOST_ROWS_LOST,    /* a failover may have lost recent commits */
 };
 
-/* Special timeouts for closing. */
-#define HOST_DISCARDS INT64_C(-1) /* do not use the database */
-#define HOST_RELOADS  INT64_C(-2) /* each task gets its reload_us */
+/* As the timeout for closing: do not use the database. */
+#define HOST_DISCARDS INT64_C(-1)
 
 /** `self` is `size` bytes that live as long as the host. They start with the
  * struct host pointer, and are otherwise zero at first. Any function may be
@@ -31,8 +30,7 @@ enum host_notice {
 struct host_task {
     size_t size;
     enum host_stage stage;
-    bool opens_early;  /* its error refuses a start before the deployment */
-    int64_t reload_us; /* the timeout for closing in a reload */
+    bool opens_early; /* its error fails the start */
     /** Called in each round, to open the task for the current scripts. */
     enum status (*open)(void *self, struct diag *);
     /** On entry, *worked says whether the round has done other work. `status`
@@ -54,6 +52,8 @@ struct host_task {
     /** Runs before the round's polls if only a background thread has ended the
      * host's wait. The next `step` reports the work. */
     enum status (*resume)(void *self, struct diag *);
+    /** Whether closing now would repeat a call; see run/host/host_hold.h. */
+    bool (*has_calls)(const void *self);
 };
 
 struct host_tasks {
@@ -75,6 +75,7 @@ enum status host_tasks_step(struct host *host, bool *worked,
                             struct diag *diag) MUST_CHECK;
 int64_t host_tasks_due(const struct host *host, int64_t us);
 bool host_tasks_are_idle(const struct host *host);
+bool host_tasks_have_calls(const struct host *host);
 enum status host_tasks_report(const struct host *host,
                               struct diag *diag) MUST_CHECK;
 void host_tasks_close(struct host *host, int64_t timeout_us);

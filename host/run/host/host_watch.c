@@ -30,10 +30,16 @@ static int64_t compaction_left(struct host *host)
 
 int64_t host_next_due(struct host *host, int64_t us)
 {
-    if (host->refresh_owed)
+    const int64_t poll_in = host->release.poll_at - clock_monotonic();
+
+    if (host->refresh_owed || poll_in <= 0)
         return 0;
+    if (us > poll_in)
+        us = poll_in;
     if (us > REFRESH_US)
         us = REFRESH_US;
+    if (host_stands_by(host))
+        return us < host_lease_left(host) ? us : host_lease_left(host);
     us = host_tasks_due(host, us);
     if (!host->options.supervised && compaction_left(host) < us)
         us = compaction_left(host);
@@ -41,6 +47,8 @@ int64_t host_next_due(struct host *host, int64_t us)
         const struct host_consumer *hosted = &host->consumers[i];
         const struct consumer *c = &hosted->declared.consumer;
 
+        if (hosted->held)
+            continue;
         if (blocked_left(c) > 0) {
             us = blocked_left(c) < us ? blocked_left(c) : us;
             continue;
@@ -189,7 +197,8 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
     if (status == STATUS_OK)
         status = application_clock(app, &now, diag);
     if (status == STATUS_OK) {
-        status = registry_states(app->db, state_seen, &seen, diag);
+        status = registry_states(app->db, app->settings->application,
+                                 state_seen, &seen, diag);
         if (status == STATUS_OK)
             status = see_deadlines(host, &arena, diag);
         db_rollback(app->db);
@@ -202,6 +211,7 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
         hosted->reload = true;
     }
     host_shadow_notice(host, seen.hash);
+    host_release_notice(host, seen.hash);
     arena_free(&arena);
     return status;
 }

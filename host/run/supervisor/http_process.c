@@ -1,6 +1,5 @@
 #include "run/supervisor/http_process.h"
 
-#include "app/ipc/listen.h"
 #include "base/memory.h"
 #include "run/supervisor/supervisor_parts.h"
 
@@ -78,8 +77,6 @@ static void spawn(uv_timer_t *timer)
         [HTTP_LISTEN_FD] = {UV_INHERIT_FD, {.fd = http->listener.fd}},
         [HTTP_SHARED_FD] = {UV_INHERIT_FD, {.fd = http->shared.fd}},
         [WORKER_METRICS_FD] = {UV_INHERIT_FD, {.fd = supervisor->metrics.fd}},
-        [WORKER_SCRIPTS_FD] = {UV_INHERIT_FD,
-                               {.fd = reloader_fd(supervisor->reloader)}},
         [WORKER_CONFIG_FD] = {UV_INHERIT_FD, {.fd = supervisor->config.fd}},
     };
     const uv_process_options_t how = {
@@ -134,25 +131,20 @@ void http_process_start(struct http_process *http)
 {
     if (http == NULL)
         return;
-    http_process_switch(http, reloader_place(http->supervisor->reloader));
     (void)uv_signal_start(&http->wrote, on_wrote, ADMIN_WROTE_SIGNAL);
     spawn(&http->restart);
     log_write(&http->supervisor->log, LOG_INFO, NULL, "listening on %s",
               http->listener.url.data);
 }
 
-void http_process_switch(struct http_process *http,
-                         const struct script_place *place)
+void http_process_publish(struct http_process *http,
+                          const struct admin_release *release)
 {
-    struct admin_shared *shared;
+    struct admin_shared *shared = http != NULL ? http->shared.at : NULL;
 
-    if (http == NULL)
-        return;
-    shared = http->shared.at;
-    shared->generation++;
-    atomic_thread_fence(memory_order_release);
-    shared->scripts = *place;
-    shared->generation++;
+    if (shared != NULL &&
+        memcmp(&shared->release, release, sizeof(*release)) != 0)
+        admin_shared_write(shared, release);
 }
 
 bool http_process_alive(const struct http_process *http)

@@ -7,7 +7,7 @@
 #ifndef HOST_RUN_SUPERVISOR_HTTP_PROCESS_H
 #define HOST_RUN_SUPERVISOR_HTTP_PROCESS_H
 
-#include "app/ipc/script_store.h"
+#include "app/ipc/listen.h"
 #include "run/worker/worker.h"
 
 /* The server inherits these descriptors in place of a worker's channel and
@@ -27,9 +27,9 @@ enum status http_process_open(struct supervisor *supervisor,
                               struct http_process **http,
                               struct diag *diag) MUST_CHECK;
 void http_process_start(struct http_process *http);
-/** Requests that start after this call run these scripts. */
-void http_process_switch(struct http_process *http,
-                         const struct script_place *place);
+/** Requests that start after this call run this release. */
+void http_process_publish(struct http_process *http,
+                          const struct admin_release *release);
 bool http_process_alive(const struct http_process *http);
 /** Sends a signal and cancels a pending restart. */
 void http_process_stop(struct http_process *http, int number);

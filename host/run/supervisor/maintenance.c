@@ -2,10 +2,11 @@
 
 #include "app/application.h"
 #include "app/declared_consumer.h"
+#include "app/release_load.h"
 #include "base/backoff.h"
 #include "base/memory.h"
 #include "engine/partition/instance.h"
-#include "run/supervisor/script_queue.h"
+#include "engine/rows/worker_row.h"
 #include "run/upkeep/cleanup.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_keeper.h"
@@ -34,8 +35,7 @@ struct maintenance {
     const struct settings *settings; /* constant while the thread runs */
     bool quiet;                      /* constant while the thread runs */
     struct maintenance_events events;
-    /* Identifies this thread as the process that advances the marks. */
-    char id[UUID_TEXT_LEN + 1];
+    const char *id;  /* the host's; it owns the leases of the marks */
     uv_async_t wake; /* lets the thread wake the loop */
     uv_thread_t thread;
 
@@ -47,7 +47,6 @@ struct maintenance {
     int64_t kept_alive_at; /* monotonic */
     int64_t beaten_at;     /* monotonic time of the last written heartbeat */
     struct dead_list dead;
-    struct script_queue scripts; /* has a mutex of its own */
     bool stop;
     bool expects;   /* see maintenance_expect_messages */
     unsigned moved; /* marks that advanced; the loop is not yet notified */
@@ -119,13 +118,6 @@ bool maintenance_exits_pending(struct maintenance *maintenance)
     pending = maintenance->dead.count > 0;
     pthread_mutex_unlock(&maintenance->mutex);
     return pending;
-}
-
-void maintenance_record(struct maintenance *maintenance,
-                        struct script_record *record)
-{
-    script_queue_add(&maintenance->scripts, record);
-    ask(maintenance);
 }
 
 void maintenance_set_consumers(struct maintenance *maintenance, size_t count)
@@ -304,6 +296,22 @@ static enum status count_attempt(struct maintenance *maintenance,
     return STATUS_OK;
 }
 
+/* Without a row, other hosts would take this host's release for abandoned. */
+static enum status keep_row(struct maintenance *maintenance, const char *id,
+                            struct diag *diag)
+{
+    struct db *db = maintenance->app.db;
+    int64_t now = 0;
+    enum status status = db_begin(db, diag);
+
+    if (status == STATUS_OK)
+        status = db_now(db, &now, diag);
+    if (status == STATUS_OK)
+        status = worker_row_linger(
+            db, id, now + maintenance->settings->lease_duration_us, diag);
+    return db_end(db, status, diag);
+}
+
 static enum status record_exit(struct maintenance *maintenance,
                                const struct dead_worker *dead,
                                struct diag *diag)
@@ -311,9 +319,10 @@ static enum status record_exit(struct maintenance *maintenance,
     const char *id = dead->instance;
     enum status status = count_attempt(maintenance, dead, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    return instance_end(maintenance->app.db, &id, 1, diag);
+    if (status == STATUS_OK)
+        status = keep_row(maintenance, id, diag);
+    return status == STATUS_OK ? instance_end(maintenance->app.db, &id, 1, diag)
+                               : status;
 }
 
 static enum status record_exits(struct maintenance *maintenance,
@@ -366,12 +375,6 @@ static enum status work(struct maintenance *maintenance, struct diag *diag)
         status = beat(maintenance, diag);
     if (status == STATUS_OK)
         status = record_exits(maintenance, diag);
-    /* Workers wait for the marks, but a poll that keeps failing goes last. */
-    if (status == STATUS_OK && maintenance->blocked_at == 0)
-        status = poll_marks(maintenance, now, diag);
-    if (status == STATUS_OK)
-        status = script_queue_step(&maintenance->scripts, &maintenance->app,
-                                   diag);
     if (status == STATUS_OK)
         status = poll_marks(maintenance, now, diag);
     if (status == STATUS_OK)
@@ -458,9 +461,7 @@ static bool wait_for_work(struct maintenance *maintenance)
             mark_keeper_expect(&maintenance->marks);
         maintenance->expects = false;
         stop = maintenance->stop;
-        due = (maintenance->dead.count > 0 ||
-               script_queue_waits(&maintenance->scripts)) &&
-              maintenance->blocked_at == 0;
+        due = maintenance->dead.count > 0 && maintenance->blocked_at == 0;
         pthread_mutex_unlock(&maintenance->mutex);
         if (stop || due)
             return !stop;
@@ -471,6 +472,25 @@ static bool wait_for_work(struct maintenance *maintenance)
         if (over)
             return true;
     }
+}
+
+/* A worker that was replaced or killed has left its row. */
+static enum status delete_rows(struct maintenance *maintenance,
+                               struct diag *diag)
+{
+    const struct releases all = releases_of(&maintenance->app);
+    struct arena arena = ARENA_EMPTY;
+    struct worker_rows rows = {.count = 0};
+    enum status status = db_begin(all.db, diag);
+
+    if (status == STATUS_OK)
+        status = worker_row_list(&all, &arena, &rows, diag);
+    WORKER_EACH (w, &rows) {
+        if (status == STATUS_OK && strcmp(w->host, maintenance->id) == 0)
+            status = worker_row_delete(all.db, w->instance, diag);
+    }
+    arena_free(&arena);
+    return db_end(all.db, status, diag);
 }
 
 /* Tries only once, so that an outage cannot delay the shutdown. */
@@ -484,9 +504,7 @@ static void leave(struct maintenance *maintenance)
                   "the end of a worker could not be recorded, so its leases "
                   "are left to expire: %s",
                   diag.message);
-    if (maintenance->connected &&
-        script_queue_end(&maintenance->scripts, &maintenance->app, &diag) !=
-            STATUS_OK)
+    if (maintenance->connected && delete_rows(maintenance, &diag) != STATUS_OK)
         log_write(&maintenance->app.log, LOG_WARN, NULL,
                   "the end of the host could not be recorded: %s",
                   diag.message);
@@ -529,7 +547,7 @@ static void on_abandoned(uv_handle_t *handle)
 }
 
 enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
-                             bool quiet,
+                             const char *host_id, bool quiet,
                              const struct maintenance_events *events,
                              struct maintenance **maintenance_out,
                              struct diag *diag)
@@ -542,10 +560,9 @@ enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
     maintenance->events = *events;
     maintenance->cleanup.scopes = CLEANUP_SHARED;
     maintenance->backoff = backoff_make(RETRY_FIRST_US, RETRY_CAP_US);
-    instance_new_id(&(struct uuid_source){.left = 0}, maintenance->id);
+    maintenance->id = host_id;
     mark_keeper_init(&maintenance->marks, settings, maintenance->id);
     pthread_mutex_init(&maintenance->mutex, NULL);
-    script_queue_open(&maintenance->scripts);
     maintenance->asked = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     failure = maintenance->asked < 0 ? uv_translate_sys_error(errno) : 0;
     if (failure != 0)
@@ -578,7 +595,6 @@ void maintenance_close(struct maintenance *maintenance)
         (void)close(maintenance->asked);
     pthread_mutex_destroy(&maintenance->mutex);
     mem_free(maintenance->dead.items);
-    script_queue_close(&maintenance->scripts);
     mem_free(maintenance->kept_alive);
     mem_free(maintenance);
 }

@@ -11,7 +11,6 @@
 #define HOST_RUN_SUPERVISOR_MAINTENANCE_H
 
 #include "app/config/settings.h"
-#include "app/deploy/facts/script_record.h"
 #include "base/uuid.h"
 #include "engine/recovery/crash_record.h"
 
@@ -33,9 +32,9 @@ struct maintenance_events {
     void *arg;
 };
 
-/** Starts the thread. */
+/** Starts the thread. `host_id` is borrowed. */
 enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
-                             bool quiet,
+                             const char *host_id, bool quiet,
                              const struct maintenance_events *events,
                              struct maintenance **maintenance,
                              struct diag *diag) MUST_CHECK;
@@ -59,21 +58,14 @@ struct dead_worker {
 
 /**
  * Records the worker's failed attempt, releases its leases and deletes its
- * instance row. Retries until the database responds.
+ * instance row. Its host's files count for one more lease. Retries until the
+ * database responds.
  */
 void maintenance_record_exit(struct maintenance *maintenance,
                              const struct dead_worker *dead);
 
 /** Whether a worker's exit is still to be recorded. */
 bool maintenance_exits_pending(struct maintenance *maintenance);
-
-/**
- * Records a script version that the host accepted or refused, and takes
- * ownership of the record's buffers. The row of the live version is then
- * refreshed periodically.
- */
-void maintenance_record(struct maintenance *maintenance,
-                        struct script_record *record);
 
 /** Tries the remaining work once and ends the thread; `ended` follows. */
 void maintenance_stop(struct maintenance *maintenance);
@@ -85,7 +77,7 @@ void maintenance_expect_messages(struct maintenance *maintenance);
 /** The shortest time between two wakeups for marks that workers have moved. */
 int64_t maintenance_wake_gap(const struct maintenance *maintenance);
 
-/** Reports how many consumers the live scripts declare. */
+/** Reports how many consumers the current release declares. */
 void maintenance_set_consumers(struct maintenance *maintenance, size_t count);
 
 #endif

@@ -20,6 +20,7 @@ struct monitor {
     pthread_t thread;
     struct worker_watch watch;
     int64_t ping_at; /* monotonic */
+    bool announced;  /* READY=1 was sent; only the host's thread uses it */
 };
 
 /* Whether a handler is running. Its child processes must not be reaped, because
@@ -118,10 +119,11 @@ struct attempt_slot *monitor_slot(const struct monitor *monitor)
     return monitor->slot;
 }
 
-void monitor_ready(const struct monitor *monitor, size_t consumers)
+void monitor_ready(struct monitor *monitor, bool ready, size_t consumers)
 {
-    notify_systemd_send(&monitor->notify,
-                        "READY=1\nSTATUS=running %zu consumers", consumers);
+    if (!monitor->announced)
+        notify_systemd_ready(&monitor->notify, ready, consumers);
+    monitor->announced |= ready;
 }
 
 void monitor_close(struct monitor *monitor)

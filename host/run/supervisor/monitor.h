@@ -29,7 +29,8 @@ enum status monitor_open(const struct monitor_options *options,
  * not watch the handlers. */
 struct attempt_slot *monitor_slot(const struct monitor *monitor);
 
-void monitor_ready(const struct monitor *monitor, size_t consumers);
+/** Call it whenever the host's readiness may have changed. */
+void monitor_ready(struct monitor *monitor, bool ready, size_t consumers);
 void monitor_close(struct monitor *monitor);
 
 #endif

@@ -88,6 +88,16 @@ void notify_systemd_send(const struct notify_systemd *notify,
     buffer_free(&lines);
 }
 
+void notify_systemd_ready(const struct notify_systemd *notify, bool ready,
+                          size_t consumers)
+{
+    if (ready)
+        notify_systemd_send(notify, "READY=1\nSTATUS=running %zu consumers",
+                            consumers);
+    else
+        notify_systemd_send(notify, "STATUS=not ready; see `moontide status`");
+}
+
 void notify_systemd_close(struct notify_systemd *notify)
 {
     if (notify->fd >= 0)

@@ -24,6 +24,9 @@ enum status notify_systemd_open(struct notify_systemd *notify,
 /** Sends lines such as "READY=1\nSTATUS=...". Never blocks. */
 void notify_systemd_send(const struct notify_systemd *notify,
                          const char *format, ...) PRINTF_LIKE(2, 3);
+/** Sends the status of a host that has started, and READY=1 if it is ready. */
+void notify_systemd_ready(const struct notify_systemd *notify, bool ready,
+                          size_t consumers);
 void notify_systemd_close(struct notify_systemd *notify);
 
 #endif

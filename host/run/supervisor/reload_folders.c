@@ -26,8 +26,7 @@ static bool ends_as_script(const char *name)
     return len > 4 && strcmp(name + len - 4, ".lua") == 0;
 }
 
-static bool is_of_version(const struct script_version *version,
-                          const char *name)
+static bool is_of_version(const struct checked_files *version, const char *name)
 {
     for (size_t i = 0; i < version->nfiles; i++) {
         const char *file = version->files[i].file;
@@ -135,8 +134,8 @@ enum status reload_folders_watch(const struct reload_folders *folders,
     (void)add_folder(&targets, folders->app_dir);
     path_join(folders->app_dir, folders->scripts, &path);
     add_tree(&targets, path.data, 0);
-    for (size_t i = 0; i < folders->version->nfiles; i++) {
-        path_join(folders->app_dir, folders->version->files[i].file, &path);
+    for (size_t i = 0; i < folders->checked->nfiles; i++) {
+        path_join(folders->app_dir, folders->checked->files[i].file, &path);
         add_links(&targets, path.data);
         *strrchr(path.data, '/') = '\0';
         (void)add_folder(&targets, path.data);
@@ -160,7 +159,7 @@ bool reload_folders_wanted(const struct reload_folders *folders,
         return true;
     if (*name == '.')
         return false;
-    if (ends_as_script(name) || is_of_version(folders->version, name))
+    if (ends_as_script(name) || is_of_version(folders->checked, name))
         return true;
     return strchr(name, '.') == NULL &&
            (strcmp(folder, folders->app_dir) != 0 ||

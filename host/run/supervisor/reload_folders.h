@@ -6,16 +6,16 @@
 #ifndef HOST_RUN_SUPERVISOR_RELOAD_FOLDERS_H
 #define HOST_RUN_SUPERVISOR_RELOAD_FOLDERS_H
 
-#include "app/deploy/facts/script_version.h"
 #include "run/supervisor/watch.h"
+#include "run/worker/script_check.h"
 
 #include <stdbool.h>
 
 /** Everything is borrowed. */
 struct reload_folders {
     const char *app_dir;
-    const char *scripts;                  /* absolute, or relative to app_dir */
-    const struct script_version *version; /* may be empty */
+    const char *scripts;                 /* absolute, or relative to app_dir */
+    const struct checked_files *checked; /* the host's; may be empty */
 };
 
 /** Watches the folders. Call it again when the version or a folder has changed.

@@ -19,7 +19,7 @@ struct reload_waiting; /* run/supervisor/reload_request.c */
 struct reload_request {
     bool wanted;
     bool accept;
-    bool reported;                  /* log the result even if nothing changed */
+    bool is_explicit;               /* by SIGHUP or `moontide reload` */
     struct reload_waiting *waiting; /* clients; owned until answered */
 };
 

@@ -30,6 +30,16 @@ void reload_trigger_watch(struct reload_trigger *trigger)
     trigger->watch_failed = failed;
 }
 
+struct reload_request reload_trigger_take(struct reload_trigger *trigger)
+{
+    const struct reload_request taken = trigger->pending;
+
+    trigger->pending = (struct reload_request){.wanted = false};
+    if (trigger->watch != NULL && taken.is_explicit)
+        watch_forget(trigger->watch);
+    return taken;
+}
+
 bool reload_trigger_is_busy(const struct reload_trigger *trigger)
 {
     return trigger->watch != NULL &&
@@ -43,7 +53,7 @@ static void on_hangup(uv_poll_t *handle, int status, int events)
     (void)status, (void)events;
     if (!signals_take_hangup(trigger->supervisor->options->hangup_fd))
         return;
-    trigger->pending.reported = true;
+    trigger->pending.is_explicit = true;
     request(trigger);
 }
 
@@ -75,13 +85,13 @@ static void on_asked(void *arg, struct control_asker *asker, const char *line)
     }
     reload_request_wait(&trigger->pending, asker);
     trigger->pending.accept |= accept;
-    trigger->pending.reported = true;
+    trigger->pending.is_explicit = true;
     request(trigger);
 }
 
 enum status reload_trigger_open(struct reload_trigger *trigger,
                                 struct supervisor *supervisor,
-                                const struct script_version *live,
+
                                 void (*requested)(void *arg), void *arg,
                                 struct diag *diag)
 {
@@ -104,12 +114,12 @@ enum status reload_trigger_open(struct reload_trigger *trigger,
     trigger->arg = arg;
     path_join(supervisor->options->folder, settings->app_dir,
               &trigger->app_dir);
-    trigger->folders = (struct reload_folders){trigger->app_dir.data,
-                                               settings->scripts, live};
+    trigger->folders = (struct reload_folders){
+        trigger->app_dir.data, settings->scripts, &supervisor->files.checked};
     trigger->hangup.data = trigger;
     (void)uv_poll_start(&trigger->hangup, UV_READABLE, on_hangup);
     /* The host can run without the file watch and the control socket. */
-    if (settings->reload_watch &&
+    if (settings->reload_watch != SETTINGS_WATCH_NOTHING &&
         watch_open(&watch, &trigger->watch, &own) != STATUS_OK)
         log_unwatched(trigger, &own);
     if (control_open(&supervisor->loop, settings->app_dir, on_asked, trigger,

@@ -31,12 +31,11 @@ struct reload_trigger {
     struct control *control;
 };
 
-/** Opens a zeroed trigger, which calls `requested` after each request. `live`
- * is borrowed, and determines the files to watch. Nothing needs to be closed
- * after a failure. */
+/** Opens a zeroed trigger, which calls `requested` after each request.
+ * Nothing needs to be closed after a failure. */
 enum status reload_trigger_open(struct reload_trigger *trigger,
                                 struct supervisor *supervisor,
-                                const struct script_version *live,
+
                                 void (*requested)(void *arg), void *arg,
                                 struct diag *diag) MUST_CHECK;
 /** Closes the handles. The pending request must have been answered. */
@@ -44,7 +43,11 @@ void reload_trigger_close(struct reload_trigger *trigger);
 /** Call after the loop has ended. */
 void reload_trigger_free(struct reload_trigger *trigger);
 
-/** Watches the folders of the live version. Call it after each switch. */
+/** Removes and returns the pending request. A requested reload also covers
+ * the changes that have not settled yet. */
+struct reload_request reload_trigger_take(struct reload_trigger *trigger);
+
+/** Watches the folders of the host's files. Call it when they change. */
 void reload_trigger_watch(struct reload_trigger *trigger);
 
 /** Whether files are watched and another reload is pending or about to be. */

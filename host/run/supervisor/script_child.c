@@ -1,7 +1,5 @@
 #include "run/supervisor/script_child.h"
 
-#include "run/worker/script_check.h"
-
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
@@ -42,8 +40,7 @@ static void fail(struct script_child *child, enum status status,
 
 static void notify(struct script_child *child)
 {
-    struct script_version version = {.nfiles = 0};
-    struct buffer bundle = BUFFER_EMPTY;
+    struct checked_files checked = {.nfiles = 0};
     struct diag diag;
 
     if (!child->failed && !child->loaded)
@@ -51,17 +48,16 @@ static void notify(struct script_child *child)
              "the process that loaded the scripts has crashed: check the "
              "top-level code of the scripts");
     if (!child->failed &&
-        script_check_take(child->out, &version, &bundle, &diag) != STATUS_OK)
+        script_check_take(child->out, &checked, &diag) != STATUS_OK)
         fail(child, STATUS_FAILED, diag.message);
     close(child->out);
     child->out = -1;
     child->running = false;
     if (child->done != NULL)
         child->done(child->arg, child->failed ? &child->failure : NULL,
-                    &version, buffer_text(&bundle));
+                    &checked);
     else
-        script_version_free(&version);
-    buffer_free(&bundle);
+        checked_files_free(&checked);
 }
 
 static void on_closed(uv_handle_t *handle)
@@ -152,7 +148,6 @@ static int spawn(struct script_child *child)
         {.flags = UV_CREATE_PIPE | UV_READABLE_PIPE | UV_WRITABLE_PIPE,
          .data.stream = (uv_stream_t *)&child->channel},
         {.flags = UV_INHERIT_FD, .data.fd = child->out},
-        {.flags = UV_IGNORE},
         {.flags = UV_IGNORE},
         {.flags = UV_INHERIT_FD, .data.fd = child->config},
     };

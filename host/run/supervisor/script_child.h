@@ -6,19 +6,16 @@
 #ifndef HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 #define HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 
-#include "app/deploy/facts/script_version.h"
 #include "app/ipc/channel.h"
 #include "run/supervisor/supervisor.h"
+#include "run/worker/script_check.h"
 
 #include <uv.h>
 
-/**
- * `failure` is NULL on success. The receiver then owns the version and frees it
- * with script_version_free. The bundle is valid during the call.
- */
+/** `failure` is NULL on success. The receiver owns the files, which are zeroed
+ * after a failure. */
 typedef void (*script_child_fn)(void *arg, const struct diag *failure,
-                                struct script_version *version,
-                                struct text bundle);
+                                struct checked_files *checked);
 
 struct script_child {
     uv_loop_t *loop;

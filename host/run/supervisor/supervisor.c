@@ -6,6 +6,7 @@
 #include "base/log_limit.h"
 #include "base/memory.h"
 #include "base/telemetry/metrics.h"
+#include "engine/partition/instance.h"
 #include "store/topic/high_water_mark.h"
 
 #include <signal.h>
@@ -155,18 +156,6 @@ static void on_signal(uv_signal_t *handle, int number)
 
 /* --- worker start and exit ------------------------------------------------ */
 
-static void log_running(struct supervisor *supervisor,
-                        const struct channel_message *ready)
-{
-    log_write(&supervisor->log, LOG_INFO, NULL,
-              "running %lld consumers on " TEXT_FORMAT " in %d worker%s",
-              (long long)ready->number, TEXT_ARGS(ready->text),
-              supervisor->nworkers, supervisor->nworkers == 1 ? "" : "s");
-    notify_systemd_send(&supervisor->notify,
-                        "READY=1\nSTATUS=running %lld consumers",
-                        (long long)ready->number);
-}
-
 /* Records a worker's exit. The attempt that it was making counts as failed,
  * unless the worker ended for an unrelated reason. */
 static void record_exit(struct supervisor *supervisor,
@@ -194,7 +183,7 @@ static void wake_workers(struct supervisor *supervisor,
         struct worker_process *worker = &supervisor->workers[i];
 
         if (worker->phase == WORKER_RUNNING && worker != except)
-            worker_process_notify(worker, CHANNEL_WAKE, marks, "");
+            worker_process_notify(worker, CHANNEL_WAKE, marks, TEXT_NONE);
     }
 }
 
@@ -230,11 +219,10 @@ static void start_maintenance(struct supervisor *supervisor)
     };
     struct diag diag;
 
-    if (maintenance_open(&supervisor->loop, options->settings, options->quiet,
-                         &events, &supervisor->maintenance, &diag) != STATUS_OK)
+    if (maintenance_open(&supervisor->loop, options->settings, supervisor->id,
+                         options->quiet, &events, &supervisor->maintenance,
+                         &diag) != STATUS_OK)
         supervisor_stop(supervisor, &diag);
-    else
-        reloader_record_start(supervisor->reloader);
 }
 
 void supervisor_worker_ready(struct supervisor *supervisor,
@@ -246,13 +234,16 @@ void supervisor_worker_ready(struct supervisor *supervisor,
                   "worker %d is running again", worker->number);
     worker->ever_ready = true;
     /* the worker missed any wakeup sent before it was ready */
-    worker_process_notify(worker, CHANNEL_WAKE, HIGH_WATER_MARK_ALL, "");
-    reloader_worker_ready(supervisor->reloader, worker);
+    worker_process_notify(worker, CHANNEL_WAKE, HIGH_WATER_MARK_ALL, TEXT_NONE);
+    reloader_continue(supervisor->reloader);
     if (supervisor->started || supervisor->stopping)
         return;
     supervisor->started = true;
     http_process_start(supervisor->http);
-    log_running(supervisor, ready);
+    log_write(&supervisor->log, LOG_INFO, NULL,
+              "running %zu consumers on " TEXT_FORMAT " in %d worker%s",
+              supervisor->standing.host.consumers, TEXT_ARGS(ready->text),
+              supervisor->nworkers, supervisor->nworkers == 1 ? "" : "s");
     /* the tables exist and the scripts are valid, so the other workers can
      * start */
     for (int i = 0; i < supervisor->nworkers; i++) {
@@ -260,6 +251,7 @@ void supervisor_worker_ready(struct supervisor *supervisor,
             worker_process_start(&supervisor->workers[i]);
     }
     start_maintenance(supervisor);
+    standing_update(supervisor);
 }
 
 /* Logs a worker's exit. The same failure in several workers is logged once. */
@@ -366,7 +358,8 @@ void supervisor_worker_gone(struct supervisor *supervisor,
     }
     worker->in_outage = false;
     record_exit(supervisor, worker);
-    reloader_worker_gone(supervisor->reloader, worker);
+    standing_update(supervisor);
+    reloader_continue(supervisor->reloader);
     if (supervisor->stopping) {
         note_end(supervisor, worker);
         end_when_alone(supervisor);
@@ -521,6 +514,7 @@ enum status supervisor_run(const struct supervisor_options *options,
     supervisor->config = supervisor->metrics = SHARED_MEMORY_NONE;
     supervisor->options = options;
     supervisor->nworkers = options->workers;
+    instance_new_id(&(struct uuid_source){.left = 0}, supervisor->id);
     open_log(supervisor);
     if (notify_systemd_open(&supervisor->notify, diag) != STATUS_OK)
         log_write(&supervisor->log, LOG_WARN, NULL,
@@ -559,6 +553,7 @@ enum status supervisor_run(const struct supervisor_options *options,
     (void)uv_loop_close(&supervisor->loop);
     http_process_free(supervisor->http);
     reloader_free(supervisor->reloader);
+    local_files_free(&supervisor->files);
     maintenance_close(supervisor->maintenance);
     mem_free(supervisor->kept_alive);
     mem_free(supervisor->workers);

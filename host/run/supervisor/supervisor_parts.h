@@ -7,10 +7,12 @@
 
 #include "base/log.h"
 #include "run/supervisor/http_process.h"
+#include "run/supervisor/local_files.h"
 #include "run/supervisor/maintenance.h"
 #include "run/supervisor/notify_systemd.h"
 #include "run/supervisor/outage.h"
 #include "run/supervisor/reloader.h"
+#include "run/supervisor/standing.h"
 #include "run/supervisor/supervisor.h"
 #include "run/supervisor/worker_process.h"
 
@@ -18,6 +20,7 @@
 
 struct supervisor {
     const struct supervisor_options *options;
+    char id[UUID_TEXT_LEN + 1]; /* `host` of struct worker_row */
     struct clock clock;
     struct log log;
     uv_loop_t loop;
@@ -26,6 +29,8 @@ struct supervisor {
     uv_timer_t deadline; /* enforces stop_timeout */
     uv_timer_t watchdog;
     struct notify_systemd notify;
+    struct local_files files;
+    struct standing standing;
     struct reloader *reloader;
     struct http_process *http;
     struct maintenance *maintenance; /* NULL until the first worker is ready */

@@ -113,6 +113,12 @@ bool watch_is_settling(struct watch *watch)
     return uv_is_active((uv_handle_t *)&watch->timer) != 0;
 }
 
+void watch_forget(struct watch *watch)
+{
+    if (watch_is_settling(watch))
+        (void)uv_timer_stop(&watch->timer);
+}
+
 enum status watch_open(const struct watch_options *options,
                        struct watch **watch_out, struct diag *diag)
 {

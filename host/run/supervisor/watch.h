@@ -54,6 +54,9 @@ enum status watch_targets(struct watch *watch,
 /** Whether a change is waiting for the settle time. */
 bool watch_is_settling(struct watch *watch);
 
+/** Cancels the report of the changes so far. */
+void watch_forget(struct watch *watch);
+
 /** Stops watching. The loop frees the memory later. NULL is allowed. */
 void watch_close(struct watch *watch);
 

@@ -179,9 +179,14 @@ static void take_message(struct worker_process *worker,
     case CHANNEL_WROTE:
         supervisor_wrote(worker->supervisor, worker, (unsigned)message->number);
         break;
-    case CHANNEL_SWITCHED:
-    case CHANNEL_KEPT:
-        reloader_worker_answer(worker->supervisor->reloader, worker, message);
+    case CHANNEL_RELEASE:
+        channel_report_read(message->text, &worker->report);
+        worker->reported = true;
+        standing_take(worker->supervisor, worker);
+        reloader_continue(worker->supervisor->reloader);
+        break;
+    case CHANNEL_OUTCOME:
+        reloader_take_outcome(worker->supervisor->reloader, worker, message);
         break;
     default:
         break;
@@ -265,14 +270,14 @@ static void on_written(uv_write_t *request, int status)
 
 void worker_process_send(struct worker_process *worker, enum channel_type type)
 {
-    worker_process_notify(worker, type, 0, "");
+    worker_process_notify(worker, type, 0, TEXT_NONE);
 }
 
 void worker_process_notify(struct worker_process *worker,
                            enum channel_type type, int64_t number,
-                           const char *text)
+                           struct text text)
 {
-    const struct channel_message message = {type, number, text_of(text)};
+    const struct channel_message message = {type, number, text};
     uv_stream_t *stream = (uv_stream_t *)&worker->channel;
     struct pending_write *write;
     uv_buf_t bytes;
@@ -314,12 +319,11 @@ static void name_instance(struct worker_process *worker)
 static int spawn(struct worker_process *worker)
 {
     const struct supervisor_options *options = worker->supervisor->options;
-    const struct reloader *reloader = worker->supervisor->reloader;
-    char self[16], scripts[SCRIPT_PLACE_TEXT_SIZE];
-    char *arguments[ARGUMENTS_MAX] = {
-        "moontide",     "worker", "--instance", worker->instance,
-        "--supervisor", self,     "--scripts",  scripts};
-    int n = 8;
+    char self[16];
+    char *arguments[ARGUMENTS_MAX] = {"moontide",     "worker",
+                                      "--instance",   worker->instance,
+                                      "--supervisor", self};
+    int n = 6;
     uv_stdio_container_t stdio[] = {
         {.flags = UV_IGNORE},
         {.flags = UV_INHERIT_FD, .data.fd = STDOUT_FILENO},
@@ -329,7 +333,6 @@ static int spawn(struct worker_process *worker)
         {.flags = UV_INHERIT_FD, .data.fd = worker->memory.fd},
         {.flags = options->listen != NULL ? UV_INHERIT_FD : UV_IGNORE,
          .data.fd = worker->supervisor->metrics.fd},
-        {.flags = UV_INHERIT_FD, .data.fd = reloader_fd(reloader)},
         {.flags = UV_INHERIT_FD, .data.fd = worker->supervisor->config.fd},
     };
     uv_process_options_t how = {
@@ -341,10 +344,6 @@ static int spawn(struct worker_process *worker)
     };
 
     (void)snprintf(self, sizeof(self), "%d", (int)getpid());
-    script_place_write(reloader_place(reloader), scripts);
-    memcpy(worker->scripts, reloader_place(reloader)->hash,
-           sizeof(worker->scripts));
-    worker->switching = false;
     if (options->quiet)
         arguments[n++] = "--quiet";
     /* without --replaces, each restart would reset the attempts of a message
@@ -361,7 +360,7 @@ void worker_process_start(struct worker_process *worker)
     int failure = 0;
 
     worker->ready_at = worker->kept_alive_at = 0;
-    worker->in_outage = false;
+    worker->in_outage = worker->reported = false;
     worker->stopped = worker->failed = worker->hung = false;
     worker->watch = (struct worker_watch){.polled_at = 0};
     worker->exit_code = 0;
@@ -383,11 +382,12 @@ void worker_process_start(struct worker_process *worker)
         diag_set(&worker->failure, STATUS_FAILED,
                  "cannot start a worker process: %s", uv_strerror(failure));
     worker->failed |= failure != 0;
-    if (worker->failed)
+    if (worker->failed) {
         close_handles(worker);
-    else
-        (void)uv_read_start((uv_stream_t *)&worker->channel, give_space,
-                            on_read);
+        return;
+    }
+    (void)uv_read_start((uv_stream_t *)&worker->channel, give_space, on_read);
+    local_files_send(worker);
 }
 
 /* --- restart -------------------------------------------------------------- */

@@ -9,7 +9,6 @@
 #include "app/ipc/channel.h"
 #include "app/ipc/shared_memory.h"
 #include "base/backoff.h"
-#include "base/digest.h"
 #include "base/uuid.h"
 #include "engine/recovery/crash_record.h"
 #include "run/supervisor/worker_watch.h"
@@ -32,8 +31,8 @@ struct worker_process {
     int number; /* from 1 */
     enum worker_phase phase;
     char instance[UUID_TEXT_LEN + 1]; /* id of the latest start */
-    char scripts[DIGEST_LEN + 1];     /* the version that it runs */
-    bool switching;                   /* a switch order is unanswered */
+    struct channel_report report;
+    bool reported; /* `report` is set */
     uv_process_t process;
     uv_pipe_t channel;
     /* Number of libuv handles still open; the process handle is closed
@@ -69,7 +68,7 @@ void worker_process_start(struct worker_process *worker);
 void worker_process_send(struct worker_process *worker, enum channel_type type);
 void worker_process_notify(struct worker_process *worker,
                            enum channel_type type, int64_t number,
-                           const char *text);
+                           struct text text);
 /** Whether there is a process. */
 bool worker_process_alive(const struct worker_process *worker);
 /**

@@ -4,7 +4,6 @@
 #include "app/deploy/facts/progress.h"
 #include "base/backoff.h"
 #include "base/json.h"
-#include "engine/rows/owner.h"
 #include "model/saga/saga_problem.h"
 
 #include <stdio.h>
@@ -79,7 +78,7 @@ static enum status watch_source(struct watch *w, struct late_step *step,
     struct late_search search = {source, 0, SPAN, log_success, step, 0};
     struct buffer key = BUFFER_EMPTY;
     const char *stored = NULL;
-    int64_t before = 0, upgrade = step->inherited ? LATE_RAISES_FUTURE : 0;
+    int64_t before = 0;
     enum status status = db_begin_read(w->state.db, diag);
 
     buffer_printf(&key, "%s %s", step->key, source->source);
@@ -89,38 +88,30 @@ static enum status watch_source(struct watch *w, struct late_step *step,
     if (stored != NULL) {
         search.after = before = json_integer_member(text_of(stored),
                                                     "position");
-        upgrade = json_integer_member(text_of(stored), "raises_after");
+        search.raises_after = json_integer_member(text_of(stored),
+                                                  "raises_after");
     }
-    search.raises_after = upgrade;
     /* Without an unconfirmed command, the first search skips the history. */
     if (status == STATUS_OK && stored == NULL)
         status = late_step_load(step, diag);
     if (status == STATUS_OK)
         status = late_step_search(step, &search, diag);
     db_rollback(w->state.db);
-    if (status == STATUS_OK && upgrade == LATE_RAISES_FUTURE)
+    if (status == STATUS_OK && search.after != before)
         status = store(w, step, key.data, search.after, search.raises_after,
                        diag);
-    else if (status == STATUS_OK && search.after != before)
-        status = store(w, step, key.data, search.after, upgrade, diag);
     w->batch->more |= search.after - before == SPAN;
     buffer_free(&key);
     return status;
 }
 
-/* Hosts that still declare the step may handle its replies until these scripts
- * own the saga. */
 static enum status watch_step(struct watch *w, struct late_step *step,
                               struct diag *diag)
 {
     const struct declaration *d = step->saga;
-    const struct consumer_name name = {CONSUMER_TYPE_SAGA, d->name};
-    struct owner owner;
-    enum status status = owner_read(w->state.db, &name, &owner, diag);
+    enum status status = STATUS_OK;
 
-    for (size_t i = 0;
-         status == STATUS_OK && owner_is(&owner, d->version) && i < d->nsources;
-         i++)
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         if (progress_can_search(d->sources[i]))
             status = watch_source(w, step, declaration_source(d, i), diag);
     return status;

@@ -1,17 +1,14 @@
 #include "run/worker/script_check.h"
 
-#include "app/application.h"
 #include "app/ipc/channel.h"
+#include "app/release_load.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#define HEAD 4
 
 /* Size limit in bytes, far above any realistic bundle. */
 #define OUT_MAX ((off_t)256 << 20)
@@ -56,21 +53,21 @@ static enum status leave(const struct buffer *out, struct diag *diag)
 static enum status hand_over(const struct script *script, struct diag *diag)
 {
     const struct channel_message loaded = {.type = CHANNEL_LOADED};
-    struct script_version version = {.nfiles = 0};
-    struct buffer description = BUFFER_EMPTY, out = BUFFER_EMPTY;
+    struct buffer out = BUFFER_EMPTY;
+    size_t count;
+    const struct source_digest *files = script_files(script, &count);
     enum status status;
 
-    script_version_of(script, &version);
-    script_version_write(&version, &description);
-    script_version_free(&version);
-    for (int i = 0; i < HEAD; i++)
-        buffer_append_char(&out, (char)(description.len >> 8 * i & 0xff));
-    buffer_append_text(&out, buffer_text(&description));
+    channel_add_field(&out, text_of(script_version(script)));
+    for (size_t i = 0; i < count; i++) {
+        channel_add_field(&out, text_of(files[i].file));
+        channel_add_field(&out, text_of(files[i].digest));
+    }
+    channel_add_field(&out, TEXT_LITERAL(""));
     script_bundle(script, &out);
     status = leave(&out, diag);
     if (status == STATUS_OK)
         status = channel_send(SCRIPT_CHECK_CHANNEL_FD, &loaded, diag);
-    buffer_free(&description);
     buffer_free(&out);
     return status;
 }
@@ -78,13 +75,15 @@ static enum status hand_over(const struct script *script, struct diag *diag)
 enum status script_check_run(const struct settings *settings, struct diag *diag)
 {
     struct application app;
-    enum status status = application_open(settings, APPLICATION_SCRIPTS, &app,
-                                          diag);
+    enum status status = application_open(settings, 0, &app, diag);
 
     if (status != STATUS_OK)
         return status;
-    script_log_warnings(app.script, &app.log);
-    status = hand_over(app.script, diag);
+    status = release_load_files(&app, &app.script, diag);
+    if (status == STATUS_OK) {
+        script_log_warnings(app.script, &app.log);
+        status = hand_over(app.script, diag);
+    }
     application_close(&app);
     return status;
 }
@@ -128,25 +127,36 @@ static enum status read_all(int fd, struct buffer *out, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status script_check_take(int fd, struct script_version *version,
-                              struct buffer *bundle, struct diag *diag)
+enum status script_check_take(int fd, struct checked_files *checked,
+                              struct diag *diag)
 {
     struct buffer all = BUFFER_EMPTY;
-    size_t len = 0;
-    enum status status = read_all(fd, &all, diag);
+    const enum status status = read_all(fd, &all, diag);
+    struct text rest = buffer_text(&all), name;
 
-    for (int i = 0; i < HEAD && all.len >= HEAD; i++)
-        len |= (size_t)(unsigned char)all.data[i] << 8 * i;
-    if (status == STATUS_OK && (all.len < HEAD || len > all.len - HEAD))
-        status = diag_set(diag, STATUS_INVALID,
-                          "the checked script data is invalid");
-    if (status == STATUS_OK)
-        status = script_version_read((struct text){all.data + HEAD, len},
-                                     version, diag);
-    if (status == STATUS_OK) {
-        assert(all.data != NULL);
-        buffer_append(bundle, all.data + HEAD + len, all.len - HEAD - len);
+    text_clean(channel_field(&rest), checked->digest, sizeof(checked->digest));
+    while ((name = channel_field(&rest)).len > 0) {
+        struct source_digest *file;
+
+        checked->files = arena_grow(&checked->arena, checked->files,
+                                    checked->nfiles, sizeof(*file));
+        file = &checked->files[checked->nfiles++];
+        file->file = arena_string(&checked->arena, name);
+        text_clean(channel_field(&rest), file->digest, sizeof(file->digest));
     }
+    checked->bundle = arena_copy(&checked->arena, rest);
     buffer_free(&all);
-    return status;
+    if (status == STATUS_OK && strlen(checked->digest) == DIGEST_LEN &&
+        checked->bundle.len > 0)
+        return STATUS_OK;
+    checked_files_free(checked);
+    return status != STATUS_OK ? status
+                               : diag_set(diag, STATUS_INVALID,
+                                          "the checked script data is invalid");
+}
+
+void checked_files_free(struct checked_files *checked)
+{
+    arena_free(&checked->arena);
+    *checked = (struct checked_files){.nfiles = 0};
 }

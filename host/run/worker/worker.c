@@ -28,7 +28,7 @@
 #define TICK_US (CLOCK_SECOND / 10)
 
 /* The supervisor drops wakeups while the channel is full. After this many
- * unread ones, any mark may have moved. */
+ * unread ones, or after another message, any mark may have moved. */
 #define MANY_WAKES 16
 
 struct worker_state {
@@ -40,6 +40,7 @@ struct worker_state {
     struct application *app;
     const struct log *log;
     struct host *host; /* while it runs */
+    bool host_stops;   /* no other worker will replace this one */
 };
 
 /* Global because a signal handler sets it. A stop message sets it too. */
@@ -86,7 +87,6 @@ enum status worker_attach(pid_t supervisor, struct diag *diag)
     set_signals();
     close_others();
     (void)fcntl(WORKER_CHANNEL_FD, F_SETFD, FD_CLOEXEC);
-    (void)fcntl(WORKER_SCRIPTS_FD, F_SETFD, FD_CLOEXEC);
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0)
         return diag_set(diag, STATUS_FAILED,
                         "cannot tie this process to its supervisor: %s",
@@ -136,17 +136,19 @@ static bool take_messages(struct worker_state *worker)
             end_without_supervisor(worker, diag.message);
         if (!found)
             break;
-        if (message.type == CHANNEL_STOP)
+        if (message.type == CHANNEL_STOP) {
             stop_asked = 1;
-        if (message.type == CHANNEL_SWITCH &&
-            worker_scripts_order(&worker->scripts, &message, &diag) !=
-                STATUS_OK)
-            end_without_supervisor(worker, diag.message);
-        if (message.type == CHANNEL_WAKE && worker->host != NULL)
-            host_marks_moved(worker->host, ++wakes < MANY_WAKES
+            worker->host_stops = true;
+            continue;
+        }
+        woken = true;
+        if (message.type != CHANNEL_WAKE)
+            worker_scripts_take(&worker->scripts, &message);
+        if (worker->host != NULL)
+            host_marks_moved(worker->host, message.type == CHANNEL_WAKE &&
+                                                   ++wakes < MANY_WAKES
                                                ? (unsigned)message.number
                                                : HIGH_WATER_MARK_ALL);
-        woken |= message.type == CHANNEL_WAKE || message.type == CHANNEL_SWITCH;
     } while (found);
     return woken;
 }
@@ -176,6 +178,8 @@ static bool wait_for_work(void *arg, int64_t us)
     int64_t left = us;
     bool woken = false;
 
+    if (worker->host != NULL)
+        worker_scripts_answer(worker->host);
     do {
         struct pollfd ask[] = {
             {.fd = WORKER_CHANNEL_FD, .events = POLLIN},
@@ -203,7 +207,7 @@ static enum status follow_orders(void *arg, struct host *host,
 {
     struct worker_state *worker = arg;
 
-    return worker_scripts_follow(&worker->scripts, worker->app, host, diag);
+    return worker_scripts_apply(&worker->scripts, worker->app, host, diag);
 }
 
 /* Reports a database error or a recovery to the supervisor, which logs it once
@@ -230,19 +234,6 @@ static void report_write(unsigned marks)
 
 /* --- lifecycle ------------------------------------------------------------ */
 
-static enum status notify_ready(const struct application *app,
-                                struct diag *diag)
-{
-    struct channel_message ready = {.type = CHANNEL_READY};
-    size_t count = 0;
-
-    (void)script_declarations(app->script, &count);
-    count += script_event_types(app->script)->nlisteners;
-    ready.number = (int64_t)count;
-    ready.text = text_of(db_url_shown(app->db));
-    return channel_send(WORKER_CHANNEL_FD, &ready, diag);
-}
-
 static enum status run_host(struct application *app,
                             const struct worker_options *options,
                             struct worker_state *worker, struct diag *diag)
@@ -252,7 +243,9 @@ static enum status run_host(struct application *app,
         .slot = worker->slot,
         .supervised = true,
         .replaces = options->replaces,
-        .deployed = options->deployed,
+        .joins = options->deployed,
+        .reports = worker_scripts_report,
+        .reports_arg = app,
         .wait = wait_for_work,
         .wait_arg = worker,
         .between = follow_orders,
@@ -269,13 +262,17 @@ static enum status run_host(struct application *app,
     if (status != STATUS_OK)
         return status;
     worker->host = host;
-    status = notify_ready(app, diag);
+    status = channel_send(WORKER_CHANNEL_FD,
+                          &(struct channel_message){
+                              CHANNEL_READY, 0, text_of(db_url_shown(app->db))},
+                          diag);
     if (status == STATUS_OK)
         status = host_run(host, &stop_asked, diag);
     if (status == STATUS_STOPPED)
         status = STATUS_OK;
     worker->host = NULL;
-    worker_scripts_free(&worker->scripts);
+    if (!worker->host_stops)
+        host_release_keep_row(host);
     closed = host_close(host, &close_diag);
     if (status == STATUS_OK && closed != STATUS_OK) {
         status = closed;
@@ -302,31 +299,28 @@ static enum status open_application(const struct worker_options *options,
                                     struct worker_state *worker,
                                     struct application *app, struct diag *diag)
 {
-    struct buffer bundle = BUFFER_EMPTY;
-    struct script_place place;
-    enum status status = script_place_read(options->scripts, &place, diag);
+    struct worker_scripts *scripts = &worker->scripts;
 
-    if (status == STATUS_OK)
-        status = worker_scripts_read(&place, &bundle, diag);
-    if (status == STATUS_OK)
-        status = start_application(
-            &worker->start, options->settings,
-            APPLICATION_DATABASE | APPLICATION_SCRIPTS |
-                (options->deployed ? APPLICATION_HOST : APPLICATION_TABLES),
-            buffer_text(&bundle), app, diag);
-    buffer_free(&bundle);
-    if (status != STATUS_OK)
-        return status;
-    status = worker_scripts_verify(app->script, &place, diag);
-    if (status != STATUS_OK)
-        application_close(app);
-    return status;
+    while (!scripts->has_files && !stop_asked)
+        (void)wait_for_work(worker, TICK_US);
+    if (stop_asked)
+        return diag_set(diag, STATUS_STOPPED, "stopped before the start");
+    scripts->has_files = false;
+    worker->start.host_id = scripts->host_id;
+    worker->start.since = scripts->since;
+    return start_application(
+        &worker->start, options->settings,
+        APPLICATION_DATABASE |
+            (scripts->bundle.len > 0 ? APPLICATION_SCRIPTS : 0) |
+            (options->deployed ? APPLICATION_HOST : APPLICATION_TABLES),
+        buffer_text(&scripts->bundle), app, diag);
 }
 
 enum status worker_run(const struct worker_options *options, struct diag *diag)
 {
     const struct channel_message stopped = {.type = CHANNEL_STOPPED};
-    struct application app;
+    struct application app = {
+        .log = {.out = stderr, .format = options->settings->log_format}};
     struct worker_telemetry own;
     struct worker_state worker = {
         .start = {.stop = &stop_asked, .wait = wait_for_work},
@@ -345,10 +339,12 @@ enum status worker_run(const struct worker_options *options, struct diag *diag)
         if (options->quiet && app.log.level < LOG_WARN)
             app.log.level = LOG_WARN;
         app.telemetry = own.telemetry;
+        worker.start.had = worker.scripts.had.data;
         status = run_host(&app, options, &worker, diag);
         application_close(&app);
     }
     worker_telemetry_close(&own);
+    worker_scripts_free(&worker.scripts);
     channel_reader_free(&worker.reader);
     shared_memory_close(&worker.memory);
     if (status != STATUS_OK && status != STATUS_STOPPED) {

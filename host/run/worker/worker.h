@@ -15,17 +15,15 @@
 #define WORKER_CHANNEL_FD 3 /* the worker's side of the channel */
 #define WORKER_SLOT_FD    4 /* shared memory for the attempt slot */
 #define WORKER_METRICS_FD 5 /* the host's metrics, if it serves HTTP */
-#define WORKER_SCRIPTS_FD 6 /* the script store */
-#define WORKER_CONFIG_FD  7 /* the result of settings_snapshot */
+#define WORKER_CONFIG_FD  6 /* the result of settings_snapshot */
 
 struct worker_options {
     const struct settings *settings;
     const char *instance_id;
-    pid_t supervisor;    /* the parent process */
-    const char *scripts; /* location of the scripts, from script_place_write */
-    bool quiet;          /* warnings and errors only */
-    bool replaces;       /* a worker has died, or the host is already running */
-    bool deployed;       /* see host_options */
+    pid_t supervisor; /* the parent process */
+    bool quiet;       /* warnings and errors only */
+    bool replaces;    /* a worker has died, or the host is already running */
+    bool deployed;    /* see host_options */
 };
 
 /**

@@ -3,139 +3,146 @@
 #include "base/backoff.h"
 #include "run/worker/worker.h"
 
-enum status worker_scripts_read(const struct script_place *place,
-                                struct buffer *bundle, struct diag *diag)
+static void replace(struct buffer *buffer, struct text text)
 {
-    return script_store_read(WORKER_SCRIPTS_FD, place, bundle, diag);
+    buffer_clear(buffer);
+    buffer_append_text(buffer, text);
 }
 
-enum status worker_scripts_verify(const struct script *script,
-                                  const struct script_place *place,
-                                  struct diag *diag)
+void worker_scripts_take(struct worker_scripts *s,
+                         const struct channel_message *message)
 {
-    if (strcmp(script_version(script), place->hash) == 0)
-        return STATUS_OK;
-    return diag_set(
-        diag, STATUS_INVALID,
-        "the scripts differ from the checked version (%s instead of %s)",
-        script_version(script), place->hash);
+    struct text rest = message->text;
+
+    s->pending = true;
+    switch (message->type) {
+    case CHANNEL_HAD:
+        buffer_printf(&s->had, "%s" TEXT_FORMAT, s->had.len > 0 ? " " : "",
+                      TEXT_ARGS(rest));
+        break;
+    case CHANNEL_NOTE:
+        s->edited = message->number != 0;
+        replace(&s->refusal, rest);
+        break;
+    case CHANNEL_FILES:
+        s->has_files = true;
+        s->since = message->number;
+        text_clean(channel_field(&rest), s->host_id, sizeof(s->host_id));
+        text_clean(channel_field(&rest), s->digest, sizeof(s->digest));
+        replace(&s->bundle, rest);
+        break;
+    case CHANNEL_RELOAD:
+        s->reloads = true;
+        s->accept = message->number != 0;
+        replace(&s->reload, rest);
+        break;
+    default:
+        break;
+    }
 }
 
-enum status worker_scripts_order(struct worker_scripts *scripts,
-                                 const struct channel_message *message,
+/* The next read of the channel detects a failure. */
+static void send_message(enum channel_type type, int64_t number,
+                         struct text text)
+{
+    struct diag gone;
+
+    (void)!channel_send(WORKER_CHANNEL_FD,
+                        &(struct channel_message){type, number, text}, &gone);
+}
+
+static void send_outcome(const struct host_release_outcome *outcome)
+{
+    const enum status status = outcome->error.status;
+    struct buffer text = BUFFER_EMPTY;
+
+    channel_add_field(&text, text_of(outcome->switched ? "switched" : ""));
+    channel_add_field(&text, status == STATUS_OK
+                                 ? buffer_text(&outcome->changes)
+                                 : text_of(outcome->error.message));
+    buffer_append_text(&text, buffer_text(&outcome->findings));
+    send_message(CHANNEL_OUTCOME, status, buffer_text(&text));
+    buffer_free(&text);
+}
+
+static enum status begin_reload(struct worker_scripts *s,
+                                struct application *app, struct host *host,
+                                struct diag *diag)
+{
+    struct script *script;
+    const enum status status = application_script(app, buffer_text(&s->reload),
+                                                  &script, diag);
+
+    if (backoff_helps(status))
+        return status;
+    if (status == STATUS_OK)
+        host_release_reload(host, script, s->accept);
+    else
+        send_outcome(&(struct host_release_outcome){.error = *diag});
+    s->reloads = false;
+    buffer_free(&s->reload);
+    return STATUS_OK;
+}
+
+enum status worker_scripts_apply(struct worker_scripts *s,
+                                 struct application *app, struct host *host,
                                  struct diag *diag)
 {
-    struct text *instances = NULL;
-    size_t count = 0;
-    char *rest, *place;
     enum status status;
 
-    arena_reset(&scripts->arena);
-    rest = (char *)arena_string(&scripts->arena, message->text);
-    place = strsep(&rest, "\n");
-    while (rest != NULL) {
-        instances = arena_grow(&scripts->arena, instances, count,
-                               sizeof(*instances));
-        instances[count++] = text_of(strsep(&rest, "\n"));
-    }
-    status = script_place_read(place, &scripts->place, diag);
-    scripts->ordered = status == STATUS_OK;
-    scripts->contest = (struct contest){.since = 0};
-    scripts->terms = (struct reload_terms){
-        .accept = (message->number & CHANNEL_SWITCH_ACCEPT) != 0,
-        .checked = (message->number & CHANNEL_SWITCH_FIRST) == 0,
-        .again = (message->number & CHANNEL_SWITCH_AGAIN) != 0,
-        .instances = instances,
-        .ninstances = count,
-        .findings = &scripts->findings,
-    };
-    buffer_clear(&scripts->findings);
-    return status;
-}
-
-static enum status load(const struct worker_scripts *scripts,
-                        struct application *app, struct script **script_out,
-                        struct diag *diag)
-{
-    struct buffer bundle = BUFFER_EMPTY;
-    struct script *script;
-    enum status status = worker_scripts_read(&scripts->place, &bundle, diag);
-
-    if (status == STATUS_OK)
-        status = application_script(app, buffer_text(&bundle), &script, diag);
-    buffer_free(&bundle);
-    if (status != STATUS_OK)
-        return status;
-    status = worker_scripts_verify(script, &scripts->place, diag);
-    if (status != STATUS_OK)
-        script_close(script);
-    else
-        *script_out = script;
-    return status;
-}
-
-static enum status answer(const struct worker_scripts *scripts,
-                          enum status status, const struct diag *why,
-                          struct diag *diag)
-{
-    struct buffer text = BUFFER_EMPTY;
-    struct channel_message message = {.type = CHANNEL_KEPT, .number = status};
-
-    buffer_printf(&text, "%s\n", buffer_text(&scripts->findings).data);
-    if (status == STATUS_OK) {
-        message.type = CHANNEL_SWITCHED;
-        message.number = scripts->terms.again &&
-                         scripts->contest.verdict == CONTEST_TAKE;
-        buffer_printf(&text, "%s%s", scripts->place.hash,
-                      scripts->contest.note);
-    } else {
-        buffer_append_string(&text, why->message);
-    }
-    message.text = buffer_text(&text);
-    status = channel_send(WORKER_CHANNEL_FD, &message, diag);
-    buffer_free(&text);
-    return status;
-}
-
-enum status worker_scripts_follow(struct worker_scripts *scripts,
-                                  struct application *app, struct host *host,
-                                  struct diag *diag)
-{
-    struct script *script = NULL;
-    struct diag why;
-    enum status status;
-
-    if (!scripts->ordered)
+    if (!s->pending)
         return STATUS_OK;
-    if (scripts->terms.again) {
-        host_contest(host, scripts->terms.accept, &scripts->contest);
-        if (scripts->contest.verdict == CONTEST_WAIT)
-            return STATUS_OK;
-        if (scripts->contest.verdict == CONTEST_LEAVE) {
-            scripts->ordered = false;
-            return answer(scripts, STATUS_OK, NULL, diag);
-        }
-    }
-    status = load(scripts, app, &script, &why);
-    if (status == STATUS_OK) {
-        status = host_switch(host, script, &scripts->terms, &why);
-        if (status != STATUS_OK)
-            script_close(script);
-    }
-    if (backoff_helps(status)) {
-        *diag = why;
-        return status;
-    }
-    /* The new scripts already own their consumers, so this call only gets the
-     * note for the operator. */
-    if (status == STATUS_OK && !scripts->terms.again && !scripts->terms.checked)
-        host_contest(host, false, &scripts->contest);
-    scripts->ordered = false;
-    return answer(scripts, status, &why, diag);
+    if (s->had.len > 0)
+        host_release_remember(host, s->had.data);
+    if (s->has_files)
+        host_release_set_files(host, s->digest, buffer_text(&s->bundle),
+                               s->since == CANDIDATE_ARRIVES);
+    host_release_note_files(host, s->edited,
+                            s->refusal.len > 0 ? s->refusal.data : NULL);
+    s->has_files = false;
+    buffer_free(&s->had);
+    buffer_free(&s->bundle);
+    status = s->reloads ? begin_reload(s, app, host, diag) : STATUS_OK;
+    s->pending = status != STATUS_OK;
+    return status;
 }
 
-void worker_scripts_free(struct worker_scripts *scripts)
+void worker_scripts_answer(struct host *host)
 {
-    buffer_free(&scripts->findings);
-    arena_free(&scripts->arena);
+    const struct host_release_outcome *outcome = host_release_take_outcome(
+        host);
+
+    if (outcome != NULL)
+        send_outcome(outcome);
+}
+
+void worker_scripts_report(void *arg, const struct host_release_report *from)
+{
+    const struct application *app = arg;
+    struct channel_report report;
+
+    memset(&report, 0, sizeof(report)); /* its padding is sent too */
+    report.number = from->current->number;
+    report.since = from->since;
+    report.ready = from->ready;
+    report.consumers = from->consumers;
+    if (app->script != NULL)
+        (void)script_declarations(app->script, &report.readers);
+    memcpy(report.id, from->current->id, sizeof(report.id));
+    memcpy(report.digest, from->current->digest, sizeof(report.digest));
+    text_clean(text_of(from->offer), report.offer, sizeof(report.offer));
+    text_clean(text_of(from->files), report.files, sizeof(report.files));
+    text_clean(text_of(from->standby), report.standby, sizeof(report.standby));
+    text_clean(text_of(from->refusal), report.refusal, sizeof(report.refusal));
+    text_clean(text_of(from->code), report.code, sizeof(report.code));
+    send_message(CHANNEL_RELEASE, 0,
+                 (struct text){(const char *)&report, sizeof(report)});
+}
+
+void worker_scripts_free(struct worker_scripts *s)
+{
+    buffer_free(&s->bundle);
+    buffer_free(&s->had);
+    buffer_free(&s->refusal);
+    buffer_free(&s->reload);
 }

@@ -1,47 +1,42 @@
 /*
- * Worker scripts -- loads the script version that the supervisor has checked,
- * and switches to another version between two batches on its order.
+ * Worker scripts -- passes the supervisor's files and reload requests to the
+ * host, and the host's release and the outcome of a reload to the supervisor.
  */
 #ifndef HOST_RUN_WORKER_WORKER_SCRIPTS_H
 #define HOST_RUN_WORKER_WORKER_SCRIPTS_H
 
 #include "app/ipc/channel.h"
-#include "app/ipc/script_store.h"
-#include "run/host/reload.h"
+#include "run/host/host.h"
 
-/** A zeroed struct means that no switch is pending. */
+/** The messages that the host has not got yet. It starts as all zeros. */
 struct worker_scripts {
-    bool ordered; /* a switch is pending */
-    struct script_place place;
-    struct reload_terms terms;
-    struct contest contest;
-    struct buffer findings; /* of the plan, as JSON */
-    struct arena arena;     /* holds the strings of `terms` */
+    bool pending;
+    bool has_files; /* see CHANNEL_FILES */
+    char host_id[UUID_TEXT_LEN + 1], digest[DIGEST_LEN + 1];
+    int64_t since;
+    struct buffer bundle;
+    struct buffer had;
+    bool edited;
+    struct buffer refusal;
+    bool reloads, accept; /* see CHANNEL_RELOAD */
+    struct buffer reload;
 };
 
-/** Appends the bundle at `place` to `bundle`. */
-enum status worker_scripts_read(const struct script_place *place,
-                                struct buffer *bundle,
-                                struct diag *diag) MUST_CHECK;
+/** Stores a message from the supervisor that concerns the scripts. */
+void worker_scripts_take(struct worker_scripts *scripts,
+                         const struct channel_message *message);
 
-/** INVALID unless the loaded script is the expected version. */
-enum status worker_scripts_verify(const struct script *script,
-                                  const struct script_place *place,
-                                  struct diag *diag) MUST_CHECK;
-
-/** Stores a switch order, replacing any pending one. */
-enum status worker_scripts_order(struct worker_scripts *scripts,
-                                 const struct channel_message *message,
+/** Passes the stored messages to the host. Call it between two rounds. It
+ * returns only a transient error, and can then be repeated. */
+enum status worker_scripts_apply(struct worker_scripts *scripts,
+                                 struct application *app, struct host *host,
                                  struct diag *diag) MUST_CHECK;
 
-/**
- * Performs a pending switch and answers the supervisor. Call it between two
- * steps of the host. Only a transient database error is returned, and the order
- * then stays pending.
- */
-enum status worker_scripts_follow(struct worker_scripts *scripts,
-                                  struct application *app, struct host *host,
-                                  struct diag *diag) MUST_CHECK;
+/** Sends the outcome of a reload that has just ended. */
+void worker_scripts_answer(struct host *host);
+
+/** For host_options.reports, with the application as its argument. */
+void worker_scripts_report(void *arg, const struct host_release_report *from);
 
 void worker_scripts_free(struct worker_scripts *scripts);
 

@@ -6,6 +6,7 @@
 #include "script/call/ctx_http.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_publish.h"
+#include "script/call/ctx_read.h"
 #include "script/call/ctx_sql.h"
 #include "script/call/request_call.h"
 #include "script/call/saga_step_call.h"
@@ -39,7 +40,7 @@ static const char *const KNOWN[] = {
     "key",   "partition",   "attempt", "replaying", "delivery_id", "dialect",
     "query", "execute",     "update",  "upsert",    "try",         "now",
     "log",   "emit",        "read",    "dispatch",  "publish",     "reply",
-    "http",  "cancel_jobs", "call_id", NULL,
+    "http",  "cancel_jobs", "call_id", "state",     NULL,
 };
 
 /* Upvalues of ctx_index. */
@@ -287,13 +288,21 @@ static int log_error(lua_State *L)
 /* --- construction --------------------------------------------------------- */
 
 static const luaL_Reg METHODS[] = {
-    {"query", ctx_sql_query},      {"execute", ctx_sql_execute},
-    {"update", ctx_sql_update},    {"upsert", ctx_sql_upsert},
-    {"try", ctx_sql_try},          {"now", ctx_now},
-    {"emit", ctx_effect_emit},     {"cancel_jobs", ctx_effect_cancel_jobs},
-    {"read", ctx_effect_read},     {"dispatch", ctx_effect_dispatch},
-    {"publish", ctx_publish},      {"http", ctx_http},
-    {"reply", request_call_reply}, {NULL, NULL},
+    {"query", ctx_sql_query},
+    {"execute", ctx_sql_execute},
+    {"update", ctx_sql_update},
+    {"upsert", ctx_sql_upsert},
+    {"try", ctx_sql_try},
+    {"now", ctx_now},
+    {"emit", ctx_effect_emit},
+    {"cancel_jobs", ctx_effect_cancel_jobs},
+    {"read", ctx_read},
+    {"state", ctx_effect_state},
+    {"dispatch", ctx_effect_dispatch},
+    {"publish", ctx_publish},
+    {"http", ctx_http},
+    {"reply", request_call_reply},
+    {NULL, NULL},
 };
 
 static const luaL_Reg LOG_FUNCTIONS[] = {

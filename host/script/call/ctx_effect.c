@@ -5,7 +5,6 @@
 #include "model/delivery_id.h"
 #include "model/effect/effect_note.h"
 #include "model/effect/effects.h"
-#include "model/effect/read_ahead.h"
 #include "model/sql/handler_sql.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
@@ -425,107 +424,34 @@ int ctx_effect_dispatch(lua_State *L)
     return 1;
 }
 
-/* --- read ---------------------------------------------------------------- */
+/* --- state --------------------------------------------------------------- */
 
-static const struct declaration *
-find_projection(const struct handler_code *code, lua_State *L, struct text name)
+/* ctx:state(aggregate, id) -> state, or nil for a stream without events */
+int ctx_effect_state(lua_State *L)
 {
-    for (size_t i = 0; i < code->set->count; i++) {
-        const struct declaration *d = &code->set->items[i];
-
-        if (!text_equal(text_of(d->name), name))
-            continue;
-        if (d->kind != DECLARATION_PROJECTION)
-            luaL_error(L,
-                       "ctx:read: '%s' is a %s, which keeps no read models; "
-                       "use ctx:query",
-                       d->name, declaration_kind_word(d->kind));
-        return d;
-    }
-    luaL_error(L, "ctx:read: no projection is called '%s'", value_name(L, 2));
-    return NULL;
-}
-
-/* Pushes the state in the first column of the open result, or nil. */
-static void push_state(struct handler_code *code, lua_State *L,
-                       struct diag *diag)
-{
-    bool more = false;
-
-    if (db_next(code->rows, &more, diag) != STATUS_OK)
-        lua_call_raise_host(L, diag);
-    if (!more) {
-        lua_pushnil(L);
-        return;
-    }
-    if (json_codec_decode(L, db_get_text(code->rows, 0), "state", diag) !=
-        STATUS_OK)
-        luaL_error(L, "ctx:read: %s", diag->message);
-    /* PostgreSQL cancels an unfinished result through another connection. */
-    if (db_next(code->rows, &more, diag) != STATUS_OK)
-        lua_call_raise_host(L, diag);
-}
-
-/* Returns false, and pushes nothing, if the table must be queried. */
-static bool push_read_ahead(struct handler_code *code, lua_State *L,
-                            const char *table, struct text key)
-{
-    struct text state;
+    struct handler_code *code = ctx_check(L, "state");
+    struct effects *effects = ctx_option_effects(code, L, "state");
+    struct text aggregate, id, json;
     struct diag diag;
-    bool done;
-    enum status status = read_ahead_model(
-        effects_read_ahead(code->call->effects), table, key, &state, &done,
-        &diag);
+    enum status status;
 
+    aggregate.data = luaL_checklstring(L, 2, &aggregate.len);
+    id.data = luaL_checklstring(L, 3, &id.len);
+    luaL_checkstack(L, 24, NULL);
+    ctx_wait_begin(code, L);
+    status = effects_state(effects, code->call->sql, aggregate, id, &json,
+                           &diag);
     ctx_wait_end(code, L);
-    if (status != STATUS_OK)
-        lua_call_raise_host(L, &diag);
-    if (done && state.data == NULL)
-        lua_pushnil(L);
-    else if (done && json_codec_decode(L, state, "state", &diag) != STATUS_OK)
-        luaL_error(L, "ctx:read: %s", diag.message);
-    return done;
-}
-
-/* ctx:read(projection, key) -> state or nil, as this transaction sees it */
-int ctx_effect_read(lua_State *L)
-{
-    struct handler_code *code = ctx_check(L, "read");
-    const struct declaration *d;
-    const struct sql_text *statement;
-    struct db_value key;
-    struct text name, sql, text;
-    struct diag diag;
-
-    ctx_option_effects(code, L, "read");
-    name.data = luaL_checklstring(L, 2, &name.len);
-    text.data = luaL_checklstring(L, 3, &text.len);
-    d = find_projection(code, L, name);
-    if (!text_utf8_valid(text) || memchr(text.data, '\0', text.len) != NULL)
-        return luaL_error(L, "ctx:read: the key is not valid UTF-8 without NUL "
-                             "characters");
-    ctx_wait_begin(code, L);
-    if (push_read_ahead(code, L, d->table, text))
-        return 1;
-    buffer_clear(&code->scratch);
-    buffer_append_string(&code->scratch, "SELECT state FROM ");
-    handler_sql_print_name(code->call->sql, d->table, &code->scratch);
-    buffer_append_string(&code->scratch, " WHERE read_model_id = ?");
-    lua_pushlstring(L, code->scratch.data, code->scratch.len);
-    sql.data = lua_tolstring(L, -1, &sql.len);
-    if (sql_text_find(&code->texts, sql, code->set->dialect, &statement,
-                      &diag) != STATUS_OK)
-        return luaL_error(L, "ctx:read: %s", diag.message);
-    key = db_text_value(text);
-    ctx_wait_begin(code, L);
-    if (handler_sql_read(code->call->sql, &statement->sql, &key, 1, &code->rows,
-                         &diag) != STATUS_OK) {
-        ctx_wait_end(code, L);
-        return lua_call_raise_host(L, &diag);
+    if (status != STATUS_OK) {
+        diag_wrap(&diag, "ctx:state");
+        return raise_failed(code, L,
+                            status == STATUS_FAILED ? STATUS_REFUSED : status,
+                            NULL, &diag);
     }
-    push_state(code, L, &diag);
-    ctx_wait_end(code, L);
-    handler_code_close_rows(code);
+    if (json.data == NULL)
+        lua_pushnil(L);
+    else if (json_codec_decode(L, json, "state", &diag) != STATUS_OK)
+        return luaL_error(L, "ctx:state: %s", diag.message);
     return 1;
 }
 

@@ -1,5 +1,5 @@
 /*
- * Ctx effect -- ctx:emit, ctx:dispatch and ctx:read, for listeners and sagas.
+ * Ctx effect -- ctx:emit, ctx:dispatch and ctx:state, for listeners and sagas.
  * They raise an error in other handlers.
  */
 #ifndef HOST_SCRIPT_CALL_CTX_EFFECT_H
@@ -9,7 +9,7 @@
 
 int ctx_effect_emit(lua_State *L);
 int ctx_effect_cancel_jobs(lua_State *L);
-int ctx_effect_read(lua_State *L);
+int ctx_effect_state(lua_State *L);
 int ctx_effect_dispatch(lua_State *L);
 
 /**

@@ -75,9 +75,29 @@ static bool has_table(lua_State *L, const char *name)
     return lua_istable(L, -1);
 }
 
-static const char *secret(lua_State *L, const struct http_options *options,
-                          const char *name)
+/* Another host may have the setting, so no script can catch this error. A spec
+ * has no other host. */
+static int lack_setting(struct handler_code *code, lua_State *L,
+                        struct diag *diag)
 {
+    struct journal *journal = ctx_http_journal(code);
+
+    if (http_client_options(effects_http(code->call->effects))->mock != NULL)
+        return luaL_error(L, "%s", diag->message);
+    if (journal != NULL)
+        journal->lacks = true;
+    lua_call_where(L, code->fault.where);
+    snprintf(code->fault.class, sizeof(code->fault.class), FAILURE_CONFIG);
+    code->fault.waits = true;
+    diag->status = STATUS_PERMANENT;
+    return lua_call_raise_host(L, diag);
+}
+
+static const char *secret(struct handler_code *code, lua_State *L,
+                          const struct http_options *options, const char *name)
+{
+    struct diag diag;
+
     if (options->mock != NULL) /* specs run without the real secrets */
         return name;
     for (size_t i = 0; i < options->secrets->secret_count; i++)
@@ -85,9 +105,11 @@ static const char *secret(lua_State *L, const struct http_options *options,
             return options->secrets->secrets[i].value;
     /* The error omits the given name, in case the script passed the secret
      * itself. */
-    luaL_error(L, "ctx:http: bearer and secret_headers take names from "
-                  "`secrets` in moontide.conf.lua, and this name is not set; "
-                  "check its spelling and its environment variable");
+    diag_set(&diag, STATUS_CONFIG,
+             "ctx:http: bearer and secret_headers take names from `secrets` in "
+             "moontide.conf.lua, and this name is not set; check its spelling "
+             "and its environment variable");
+    lack_setting(code, L, &diag);
     return "";
 }
 
@@ -115,7 +137,8 @@ static void take_headers(struct handler_code *code, lua_State *L,
             luaL_error(L, "ctx:http: a request has at most %d headers",
                        HTTP_HEADERS_MAX);
         default_header(request, string_at(L, -2, "a header's name"),
-                       secrets != NULL ? secret(L, secrets, value) : value);
+                       secrets != NULL ? secret(code, L, secrets, value)
+                                       : value);
     }
 }
 
@@ -273,10 +296,10 @@ static void take_request(struct handler_code *code, lua_State *L,
     take_headers(code, L, "headers", NULL, request);
     take_headers(code, L, "secret_headers", options, request);
     if (has_option(L, "bearer"))
-        default_header(
-            request, "Authorization",
-            lua_pushfstring(L, "Bearer %s",
-                            secret(L, options, string_at(L, -1, "bearer"))));
+        default_header(request, "Authorization",
+                       lua_pushfstring(L, "Bearer %s",
+                                       secret(code, L, options,
+                                              string_at(L, -1, "bearer"))));
     take_body(code, L, request);
     request->timeout_us = options->timeout_us;
     take_timeout(L, &request->timeout_us);
@@ -477,6 +500,8 @@ find_or_start(struct handler_code *code, lua_State *L, struct journal *journal,
         return transfer;
     status = diag_wrap(&diag, "ctx:http");
     code->fault.permanent |= status == STATUS_PERMANENT;
+    if (status == STATUS_CONFIG)
+        lack_setting(code, L, &diag);
     if (status == STATUS_REFUSED || status == STATUS_PERMANENT)
         fail_attempt(code, L, &diag);
     luaL_error(L, "%s", diag.message);

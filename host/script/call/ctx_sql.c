@@ -2,14 +2,15 @@
 
 #include "engine/core/attempt_slot.h"
 #include "model/effect/effects.h"
+#include "model/sql/sql_words.h"
 #include "script/call/ctx_internal.h"
+#include "script/call/ctx_read.h"
 #include "script/call/ctx_wait.h"
 #include "script/call/mistake.h"
 #include "script/call/queued.h"
 #include "script/call/sql_watch.h"
 #include "script/value/json_tags.h"
 #include "script/value/native.h"
-#include "script/value/sql_names.h"
 #include "script/value/value.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/pending_table.h"
@@ -157,6 +158,7 @@ int ctx_sql_execute(lua_State *L)
 
     statement = check_statement(code, L, "execute", &nparams);
     bytes = code->texts.used - used;
+    ctx_read_await(code, L, "execute", statement);
     for (size_t i = 0; i < nparams; i++)
         bytes += queued_value_size(&code->parameters[i]);
     queued_add(code, L, bytes);
@@ -181,6 +183,7 @@ int ctx_sql_update(lua_State *L)
     enum status status;
 
     statement = check_statement(code, L, "update", &nparams);
+    ctx_read_await(code, L, "update", statement);
     ctx_wait_begin(code, L);
     status = handler_sql_update(sql, &statement->sql, code->parameters, nparams,
                                 &affected, &diag);
@@ -239,43 +242,41 @@ static void push_rows(struct handler_code *code, lua_State *L)
     ctx_wait_end(code, L);
 }
 
-/* A batch writes its states at the end, so a query of the projection's own
- * table would give results that depend on the batch boundaries. */
-static void refuse_own_table(const struct handler_code *code, lua_State *L)
+static void push_result(struct handler_code *code, lua_State *L,
+                        const struct sql_text *statement, size_t nparams)
 {
-    const struct declaration *d = code->call->declaration;
-    const char *table = d->live_table != NULL ? d->live_table : d->table;
-    struct text text;
+    struct diag diag;
+    enum status status;
 
-    text.data = lua_tolstring(L, 2, &text.len);
-    if (table != NULL && sql_names_reads(text, code->set->dialect, table))
-        luaL_error(L, "ctx:query: a projection cannot query its own table: the "
-                      "changes of this batch are not written yet");
+    ctx_wait_begin(code, L);
+    status = handler_sql_query(code->call->sql, &statement->sql,
+                               code->parameters, nparams, &code->rows, &diag);
+    limits_spent(L);
+    if (status != STATUS_OK) {
+        ctx_wait_end(code, L);
+        raise(code, L, &diag);
+    }
+    push_rows(code, L); /* may still wait for rows */
+    handler_code_close_rows(code);
 }
 
 /* ctx:query(sql, ...) -> list of { column = value } */
 int ctx_sql_query(lua_State *L)
 {
     struct handler_code *code = ctx_check(L, "query");
-    struct handler_sql *sql = check_sql(code, L, "query");
     const struct sql_text *statement;
-    struct diag diag;
     size_t nparams;
-    enum status status;
 
+    (void)check_sql(code, L, "query");
     statement = check_statement(code, L, "query", &nparams);
-    if (!handler_sql_may_write(sql))
-        refuse_own_table(code, L);
-    ctx_wait_begin(code, L);
-    status = handler_sql_query(sql, &statement->sql, code->parameters, nparams,
-                               &code->rows, &diag);
-    limits_spent(L);
-    if (status != STATUS_OK) {
-        ctx_wait_end(code, L);
-        return raise(code, L, &diag);
+    if (!sql_words_change_state(statement->sql.text)) {
+        ctx_read_queue(code, L, statement);
+        push_result(code, L, statement, nparams);
+        if (ctx_read_passes(code, L))
+            return 1;
     }
-    push_rows(code, L); /* may still wait for rows */
-    handler_code_close_rows(code);
+    ctx_read_await(code, L, "query", statement);
+    push_result(code, L, statement, nparams);
     return 1;
 }
 

@@ -620,6 +620,7 @@ void handler_call_close(struct handler_code *code)
     map_free(&code->mistakes);
     map_free(&code->unreceived);
     arena_free(&code->mistake_keys);
+    arena_free(&code->tests.arena);
     buffer_free(&code->scratch);
     for (size_t i = 0; i <= EFFECTS_DEPTH_MAX; i++)
         journal_clear(&code->unscoped[i]);

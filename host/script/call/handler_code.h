@@ -29,6 +29,20 @@ struct handler_fault {
     char class[16];               /* the failed command's class, or empty */
     enum blame blame;             /* of the last error that ctx:try caught */
     bool permanent, waits;        /* copied from the command's failure */
+    int64_t snooze_us;            /* likewise */
+};
+
+struct handler_test {
+    const struct declaration *projection;
+    struct model_test *test; /* model/effect/model_wait.h */
+};
+
+/* The tests that travel with the running query. */
+struct handler_tests {
+    struct arena arena;
+    struct handler_test *list;
+    size_t count;
+    bool arrived; /* the connection no longer refers to `arena` */
 };
 
 struct handler_code {
@@ -41,6 +55,7 @@ struct handler_code {
     void *owner;
     /* replacing the Lua state failed; not retried until the batch ends */
     bool renew_failed;
+    struct handler_tests tests;
 
     /* registry references, created once */
     int entries[13]; /* C functions of handler_call.c */

@@ -75,6 +75,7 @@ static enum status report(const struct handler_code *code,
         failure_set(failure, code->fault.permanent, class, "%s%s%s", where,
                     *where != '\0' ? ": " : "", from->host.message);
         failure->waits = code->fault.waits;
+        failure->snooze_us = code->fault.snooze_us;
         return STATUS_FAILED;
     }
     if (from->outcome == LUA_CALL_HOST && from->host.status == STATUS_FAILED) {
@@ -325,6 +326,26 @@ static bool reads_event(enum handler_entry entry)
            entry == ENTRY_SAGA || entry == ENTRY_SAGA_PARTS;
 }
 
+/* Only a handler for "*" may pass over such a message. */
+static enum status judge_keyless(struct handler_job *job)
+{
+    const struct declaration *d = job->call->declaration;
+    const struct text type = job->call->message->type;
+
+    for (size_t i = 0; !job->ignored && i < d->nstored; i++) {
+        if (!text_equal(d->stored[i], type))
+            continue;
+        failure_set(job->failure, true, "key",
+                    "%s:%d: this " TEXT_FORMAT
+                    " has no key, so it belongs to no read model; give it one, "
+                    "or give the projection a `key` function",
+                    d->file, d->line, TEXT_ARGS(type));
+        return STATUS_FAILED;
+    }
+    job->ignored = true;
+    return STATUS_OK;
+}
+
 /* Looks up the message's event type and prepares its upcast. FAILED if the
  * revision cannot be read. */
 static enum status judge(struct handler_code *code, enum handler_entry entry,
@@ -338,6 +359,13 @@ static enum status judge(struct handler_code *code, enum handler_entry entry,
         return STATUS_FAILED;
     }
     job->type = message->type;
+    job->ignored |= job->call->declaration->ignores_rebuilt &&
+                    message_is_rebuilt(message);
+    if (message->key.data == NULL && reads_event(entry) &&
+        entry != ENTRY_KEYS &&
+        declaration_is_projection(job->call->declaration) &&
+        !job->call->declaration->own_key && judge_keyless(job) != STATUS_OK)
+        return STATUS_FAILED;
     if (code->set->event_types.count > 0 && entry != ENTRY_COMMAND &&
         !is_of_deadline(job))
         type = event_types_find(&code->set->event_types, message->type);

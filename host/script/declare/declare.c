@@ -200,9 +200,8 @@ static void take_earlier_keys(const struct declare_build *b)
     struct declaration *d = b->declaration;
 
     lua_getfield(b->L, b->at, "earlier_keys");
-    d->nearlier = lua_objlen(b->L, -1);
-    assert(d->nearlier <= FINGERPRINT_EARLIER);
-    for (size_t i = 0; i < d->nearlier; i++) {
+    assert(lua_objlen(b->L, -1) <= FINGERPRINT_EARLIER);
+    for (size_t i = 0; i < lua_objlen(b->L, -1); i++) {
         struct declaration earlier = *d;
         struct declare_build its = *b;
 
@@ -210,12 +209,8 @@ static void take_earlier_keys(const struct declare_build *b)
         its.at = lua_gettop(b->L);
         its.declaration = &earlier;
         take_fingerprint(&its, TEXT_NONE);
-        fingerprint_version(&earlier.fingerprint, earlier.version);
         memcpy(d->fingerprint.earlier_keys[i],
                earlier.fingerprint.part[FINGERPRINT_KEY], DIGEST_LEN + 1);
-        d->earlier[i].version = arena_string(b->set->arena,
-                                             text_of(earlier.version));
-        d->earlier[i].key_reach = declare_text(&its, "key_reach").data;
         lua_pop(b->L, 1);
     }
     lua_pop(b->L, 1);
@@ -418,6 +413,21 @@ static void take_sources(const struct declare_build *b)
     d->sources = names;
 }
 
+static void take_on_change(const struct declare_build *b)
+{
+    struct declaration *d = b->declaration;
+    const struct text word = declare_text(b, "on_change");
+
+    d->is_replayable = d->kind == DECLARATION_PROJECTION;
+    for (size_t i = 0; i < d->nsources; i++)
+        d->is_replayable &= topic_table_source(d->sources[i]) == NULL;
+    d->code = declare_texts(b, "code", &d->ncode);
+    d->fingerprint.binds_code = word.data == NULL;
+    d->follows_code = d->is_replayable && word.data == NULL;
+    d->rebuild_on_change = text_equal(word, TEXT_LITERAL("rebuild"));
+    d->side_by_side = text_equal(word, TEXT_LITERAL("side-by-side"));
+}
+
 /* Makes one copy of the declaration per source. All other fields must already
  * be set. */
 static void copy_per_source(struct declaration *d, struct arena *arena)
@@ -444,10 +454,7 @@ static void take_declaration(struct declare_build *b, size_t index)
     d->renamed_from = declare_texts(b, "renamed_from", &d->nrenamed_from);
     d->passes_gaps = declare_boolean(b, b->at, "passes_gaps");
     d->single_owner = declare_boolean(b, b->at, "single_owner");
-    d->rebuild_on_change = text_equal(declare_text(b, "on_change"),
-                                      TEXT_LITERAL("rebuild"));
-    d->side_by_side = text_equal(declare_text(b, "on_change"),
-                                 TEXT_LITERAL("side-by-side"));
+    take_on_change(b);
     b->code->key = declare_function(b, "key");
     b->code->reset = declare_function(b, "reset");
     d->own_key = b->code->key != LUA_NOREF;
@@ -456,6 +463,9 @@ static void take_declaration(struct declare_build *b, size_t index)
     d->denies_moves = declare_boolean(b, b->at, "denies_moves");
     d->starts_now = declare_boolean(b, b->at, "starts_now");
     d->states_start = declare_boolean(b, b->at, "states_start");
+    d->states_rebuild = declare_text(b, "on_rebuild").data != NULL;
+    d->ignores_rebuilt = text_equal(declare_text(b, "on_rebuild"),
+                                    TEXT_LITERAL("ignore"));
     d->topic = declare_boolean(b, b->at, "topic");
     d->every_change = declare_boolean(b, b->at, "every_change");
     if (d->kind == DECLARATION_ROUTE)
@@ -477,7 +487,7 @@ static void take_declaration(struct declare_build *b, size_t index)
     take_earlier_keys(b);
     d->key_reach = declare_text(b, "key_reach").data;
     d->state_reach = declare_text(b, "state_reach").data;
-    d->key_core = declare_text(b, "key_core").data;
+    d->logic = declare_text(b, "logic").data;
     d->key_logic = declare_text(b, "key_logic").data;
     d->stable_key = declare_boolean(b, b->at, "stable_key");
     if (!declaration_is_projection(d))
@@ -616,10 +626,17 @@ static void fix_schedules(const struct declare_set *set)
 /* untimed(fn, ...): for the host's own work, which runs none of the scripts. */
 static int call_untimed(lua_State *L)
 {
-    const int64_t left = limits_replace_time(limits_of(L), INT64_MAX);
+    struct limits *limits = limits_of(L);
+    const int64_t left = limits_replace_time(limits, INT64_MAX);
+    const size_t memory = limits->memory;
 
+    /* The digest of a large table needs several copies of its text. */
+    limits->memory = SIZE_MAX / 4;
     lua_call(L, lua_gettop(L) - 1, 0);
-    (void)limits_replace_time(limits_of(L), left);
+    limits->memory = memory;
+    if (limits->used > memory / 2)
+        limits_collect(L);
+    (void)limits_replace_time(limits, left);
     return 0;
 }
 
@@ -630,7 +647,7 @@ void declare_end(lua_State *L, struct declare_set *set)
 
     luaL_checkstack(L, 20, NULL);
     push_function(L, "finish");
-    lua_pushcfunction(L, fingerprint_compute_inspect);
+    fingerprint_compute_push_inspect(L);
     library_digest_push_describer(L);
     lua_pushcfunction(L, call_untimed);
     lua_call(L, 3, 5); /* one list per kind */

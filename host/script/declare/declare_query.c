@@ -182,20 +182,6 @@ static void take_reads(const struct declare_build *b,
     }
 }
 
-/* Returns whether the table is new in the list. */
-static bool take_table(const struct declare_set *set,
-                       struct query_declaration *q, struct query_source table)
-{
-    for (size_t i = 0; i < q->ntables; i++)
-        if (strcasecmp(q->tables[i].name, table.name) == 0)
-            return false;
-    if (!sql_names_reads(q->sql.text, set->dialect, table.name))
-        return false;
-    q->tables = arena_grow(set->arena, q->tables, q->ntables, sizeof(table));
-    q->tables[q->ntables++] = table;
-    return true;
-}
-
 static void take_scale(const struct declare_set *set,
                        struct query_declaration *q,
                        const struct declaration_field *f)
@@ -208,19 +194,15 @@ static void take_scale(const struct declare_set *set,
         q->stored_scale = f->scale;
 }
 
-static void take_tables(const struct declare_set *set,
+static void take_scales(const struct declare_set *set,
                         struct query_declaration *q)
 {
     for (const struct declaration *d = set->items; d < set->items + set->total;
-         d++) {
+         d++)
         if (d->kind == DECLARATION_PROJECTION &&
-            take_table(set, q, (struct query_source){d->table, true}))
+            sql_names_reads(q->sql.text, set->dialect, d->table))
             for (size_t i = 0; i < d->nfields; i++)
                 take_scale(set, q, &d->fields[i]);
-        for (size_t i = 0; i < d->ntables; i++)
-            (void)take_table(set, q,
-                             (struct query_source){d->tables[i], false});
-    }
 }
 
 static bool reads_a_table(const struct declare_set *set, const char *statement)
@@ -271,8 +253,6 @@ static void take_query(const struct declare_build *b,
         .time_limit_us = declare_integer(b, b->at, "time_limit"),
         .lacks_decimals = !placeholder_has_decimals(b->set->dialect),
         .is_shared = is_shared,
-        .consumers = b->set->items,
-        .nconsumers = b->set->count,
     };
     lua_getfield(b->L, b->at, "args");
     q->args = declare_fields(b, &q->nargs);
@@ -294,7 +274,7 @@ static void take_query(const struct declare_build *b,
                         q->name, diag.message);
         lua_error(b->L);
     }
-    take_tables(b->set, q);
+    take_scales(b->set, q);
     take_reads(b, q, sql, true);
     /* Listeners come last, so that projections determine the default topic. */
     take_reads(b, q, sql, false);

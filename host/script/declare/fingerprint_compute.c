@@ -290,12 +290,14 @@ static bool has_text(const struct text *list, size_t count, const char *text)
 
 /* Digests the declaration's file. The files of its event types count as
  * dependencies, because their upcast steps change what the handlers see. The
- * first event of a stream can have any type. */
-static void compute_code(lua_State *L, const struct declaration *declaration,
-                         const struct fingerprint_code *code,
-                         const struct declare_set *set, bool with_typed,
-                         struct fingerprint *fingerprint)
+ * first event of a stream can have any type. No consumer receives typed events,
+ * but projections have stored digests that include them.
+ */
+static void compute_files(lua_State *L, struct declaration *declaration,
+                          const struct fingerprint_code *code,
+                          const struct declare_set *set)
 {
+    const bool with_typed = declaration_is_projection(declaration);
     const struct script_state *state = script_state_of(L);
     const struct event_types *types = &set->event_types;
     struct text *digests = mem_alloc((types->count + 1) * sizeof(*digests));
@@ -324,22 +326,28 @@ static void compute_code(lua_State *L, const struct declaration *declaration,
         digest_end(&all, digest);
     }
     mem_free(digests);
-    fingerprint_set_code(fingerprint, declaration->revision, digest);
+    fingerprint_set_code(declaration->fingerprint.files, declaration->revision,
+                         digest);
 }
 
-static void compute_own_code(lua_State *L, struct declaration *declaration,
-                             const struct fingerprint_code *code,
-                             const struct declare_set *set)
+void fingerprint_compute_code(struct declaration *declaration)
 {
-    struct fingerprint own = declaration->fingerprint;
+    char text[DIGEST_LEN + 1];
+    struct digest digest;
 
-    if (declaration->first_field == NULL &&
-        !declaration_reads(declaration, DECLARATION_ANY_TYPE))
-        return;
-    compute_code(L, declaration, code, set, false, &own);
-    memcpy(declaration->own_code, own.part[FINGERPRINT_CODE],
-           sizeof(declaration->own_code));
-    fingerprint_version(&own, declaration->own_version);
+    digest_begin(&digest);
+    add_sorted(&digest, declaration->code, declaration->ncode);
+    digest_end(&digest, text);
+    fingerprint_set_code(declaration->fingerprint.part[FINGERPRINT_CODE],
+                         declaration->revision, text);
+}
+
+struct text fingerprint_compute_subject(struct text entry)
+{
+    return entry.len > FINGERPRINT_ENTRY_DIGEST
+               ? (struct text){entry.data + FINGERPRINT_ENTRY_DIGEST,
+                               entry.len - FINGERPRINT_ENTRY_DIGEST}
+               : TEXT_LITERAL("");
 }
 
 void fingerprint_compute(lua_State *L, struct declaration *declaration,
@@ -353,8 +361,8 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
     if (code->raw_tables.data != NULL)
         compute_shape(declaration, code->raw_tables, set->dialect,
                       declaration->fingerprint.raw_shape);
-    compute_code(L, declaration, code, set, true, &declaration->fingerprint);
-    compute_own_code(L, declaration, code, set);
+    fingerprint_compute_code(declaration);
+    compute_files(L, declaration, code, set);
 }
 
 /* Adds the module that a `require` inside a function will load. `lexer` is
@@ -419,7 +427,32 @@ static void push_code(lua_State *L, struct text source, const lua_Debug *info)
     lua_insert(L, -2);
 }
 
-int fingerprint_compute_inspect(lua_State *L)
+/* Like push_code, for the function at index 1. Several digests read each
+ * function, so a weak table maps it to its tokens, and its address to its
+ * digest. */
+static void push_cached_code(lua_State *L, struct text source,
+                             const lua_Debug *info)
+{
+    const int cache = lua_upvalueindex(1);
+    void *address = (void *)(uintptr_t)lua_topointer(L, 1);
+
+    lua_pushlightuserdata(L, address);
+    lua_rawget(L, cache);
+    lua_pushvalue(L, 1);
+    lua_rawget(L, cache);
+    if (!lua_isnil(L, -1))
+        return;
+    lua_pop(L, 2);
+    push_code(L, source, info);
+    lua_pushlightuserdata(L, address);
+    lua_pushvalue(L, -3);
+    lua_rawset(L, cache);
+    lua_pushvalue(L, 1);
+    lua_pushvalue(L, -2);
+    lua_rawset(L, cache);
+}
+
+static int inspect(lua_State *L)
 {
     const struct source_set *sources = script_state_of(L)->sources;
     struct text source = TEXT_NONE;
@@ -436,7 +469,7 @@ int fingerprint_compute_inspect(lua_State *L)
         source = source_set_text(sources, info.source + 1);
     if (source.data == NULL)
         return 0;
-    push_code(L, source, &info);
+    push_cached_code(L, source, &info);
     lua_newtable(L);
     for (int i = 1; (name = lua_getupvalue(L, 1, i)) != NULL; i++)
         lua_setfield(L, -2, name);
@@ -449,4 +482,14 @@ int fingerprint_compute_inspect(lua_State *L)
     }
     lua_pop(L, 1);
     return 5;
+}
+
+void fingerprint_compute_push_inspect(lua_State *L)
+{
+    lua_newtable(L);
+    lua_newtable(L);
+    lua_pushliteral(L, "v");
+    lua_setfield(L, -2, "__mode");
+    lua_setmetatable(L, -2);
+    lua_pushcclosure(L, inspect, 1);
 }

@@ -30,14 +30,23 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
 /** Fills only the sources part of the declaration's fingerprint. */
 void fingerprint_compute_sources(struct declaration *declaration);
 
+/** Fills only the code part, from declaration->code. */
+void fingerprint_compute_code(struct declaration *declaration);
+
+/* The length of the digest with which an entry of declaration->code begins. */
+#define FINGERPRINT_ENTRY_DIGEST 32
+
+/** The event type or topic of such an entry. It is empty for the common one. */
+struct text fingerprint_compute_subject(struct text entry);
+
 /** Computes the shape part of a keyed projection. */
 void fingerprint_compute_table(const struct declaration *declaration,
                                char shape[FINGERPRINT_PART_MAX + 1]);
 
-/** A Lua function for declare_digest.lua. For a function of the application, it
- * returns the digest of its code, its tokens, its upvalues by name, its
- * globals and the names of its parameters; for another function, nothing. For a
- * table or its lock, it returns the table and its metatable. */
-int fingerprint_compute_inspect(lua_State *L);
+/** Pushes a Lua function for declare_digest.lua. For a function of the
+ * application, it returns the digest of its code, its tokens, its upvalues by
+ * name, its globals and the names of its parameters; for another function,
+ * nothing. For a table or its lock, it returns the table and its metatable. */
+void fingerprint_compute_push_inspect(lua_State *L);
 
 #endif

@@ -113,6 +113,24 @@ static bool take_word(struct clause *clause, struct text word, bool expected,
            is(word, "in") || (clause->from && is(word, "straight_join"));
 }
 
+struct text sql_names_written(struct text sql, const char *dialect)
+{
+    static const char *const VERBS[] = {"insert", "replace", "merge", "update",
+                                        NULL};
+    static const char *const FILLERS[] = {"into",     "or",    "ignore",
+                                          "replace",  "abort", "fail",
+                                          "rollback", "only",  NULL};
+    struct reader r = {.dialect = dialect, .rest = {sql}};
+    struct text token, name;
+
+    if (!next(&r, &token) || !is_any(name_of(token), VERBS))
+        return TEXT_NONE;
+    do
+        name = next(&r, &token) ? name_of(token) : TEXT_NONE;
+    while (is_any(name, FILLERS));
+    return next(&r, &token) && *token.data == '.' ? TEXT_NONE : name;
+}
+
 bool sql_names_reads(struct text sql, const char *dialect, const char *table)
 {
     struct clause clauses[DEPTH_MAX] = {{false, false}};

@@ -16,6 +16,10 @@ bool sql_names_has(struct text sql, const char *dialect, const char *name);
  * aliases with that name do not match. */
 bool sql_names_reads(struct text sql, const char *dialect, const char *table);
 
+/** The table that a plain INSERT, REPLACE, MERGE or UPDATE writes, or
+ * TEXT_NONE. A name with a schema counts as none. */
+struct text sql_names_written(struct text sql, const char *dialect);
+
 /** Lists the permanent tables that the SQL creates, in `arena`: those without a
  * schema, unquoted, or the `qualified` ones, as written. */
 const char **sql_names_created(struct text sql, const char *dialect,

@@ -19,6 +19,7 @@ static struct sql_text *make(struct text written, struct text rewritten,
     item->sql = db_sql_make((struct text){bytes + written.len, rewritten.len},
                             DB_SCRIPT);
     item->parameters = parameters;
+    item->reads = &item->own_reads;
     return item;
 }
 
@@ -67,8 +68,10 @@ enum status sql_text_find(struct sql_texts *texts, struct text text,
 
 static void forget(struct sql_texts *texts)
 {
-    for (size_t i = 0; i < texts->count; i++)
+    for (size_t i = 0; i < texts->count; i++) {
+        mem_free(texts->items[i]->reads->indexes);
         mem_free(texts->items[i]);
+    }
     texts->count = 0;
     map_clear(&texts->index);
 }

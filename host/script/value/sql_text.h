@@ -9,8 +9,17 @@
 #include "base/status.h"
 #include "driver/db/db.h"
 
+/** The declarations whose tables a statement names. */
+struct sql_text_reads {
+    bool known;
+    size_t *indexes; /* from mem_grow */
+    size_t count;
+};
+
 struct sql_text {
-    struct db_sql sql;
+    struct db_sql sql;            /* its text ends with NUL */
+    struct sql_text_reads *reads; /* mutable; it points to `own_reads` */
+    struct sql_text_reads own_reads;
     size_t parameters;
     uint64_t call; /* the last call that used it */
 };

@@ -86,6 +86,26 @@ bool installed_allows(const struct script_state *state, const char *name)
     return false;
 }
 
+bool installed_exists(lua_State *L, const char *name)
+{
+    const int top = lua_gettop(L);
+    bool found = false;
+
+    luaL_checkstack(L, 6, NULL);
+    lua_rawgeti(L, LUA_REGISTRYINDEX, script_state_of(L)->hidden_ref);
+    lua_getfield(L, -1, "package");
+
+    for (int i = 0; !found && i < 2; i++) {
+        lua_getfield(L, top + 2, "searchpath");
+        lua_pushstring(L, name);
+        lua_getfield(L, top + 2, i == 0 ? "path" : "cpath");
+        lua_call(L, 2, 1);
+        found = !lua_isnil(L, -1);
+    }
+    lua_settop(L, top);
+    return found;
+}
+
 const char *installed_hint(lua_State *L, const char *name)
 {
     lua_pushliteral(L, "to use an installed library, add modules = { \"");

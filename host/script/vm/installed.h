@@ -21,4 +21,7 @@ void installed_push(lua_State *L, const char *name);
 /** Pushes and returns advice on how to allow the module. */
 const char *installed_hint(lua_State *L, const char *name);
 
+/** Whether the module has a file on the search paths. May raise. */
+bool installed_exists(lua_State *L, const char *name);
+
 #endif

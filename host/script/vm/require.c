@@ -9,6 +9,7 @@
 #include "script/vm/lua_call.h"
 #include "script/vm/lua_files.h"
 #include "script/vm/source_set.h"
+#include "script/vm/stand_in.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -132,13 +133,18 @@ static enum found find_file(const struct script_state *state, const char *name,
     return found != FOUND_NOT ? found : find_below(state->app_dir, rel, path);
 }
 
-bool require_find(const struct script_state *state, const char *name,
-                  char path[PATH_MAX])
+bool require_is_external(const char *name)
 {
     size_t len = strlen(name);
 
     return len <= NAME_MAX_LEN && valid_name(name, len) && !is_library(name) &&
-           !cjson_is_module(name) && embedded(name) == NULL &&
+           !cjson_is_module(name) && embedded(name) == NULL;
+}
+
+bool require_find(const struct script_state *state, const char *name,
+                  char path[PATH_MAX])
+{
+    return require_is_external(name) &&
            find_file(state, name, path) == FOUND_FILE;
 }
 
@@ -345,8 +351,11 @@ int require_module(lua_State *L)
         lua_pushlightuserdata(L, (void *)(uintptr_t)&LOADING_KEY);
         lua_setfield(L, 2, name);
         run_module(L, name, false);
-    } else if (state->package_granted || installed_allows(state, name)) {
+    } else if ((state->package_granted || installed_allows(state, name)) &&
+               (!state->inputs.stands_in || installed_exists(L, name))) {
         installed_push(L, name);
+    } else if (state->inputs.stands_in) {
+        stand_in_push(L);
     } else {
         return not_found(L, name);
     }

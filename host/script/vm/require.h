@@ -28,4 +28,7 @@ void require_chunk_name(const struct script_state *state, const char *path,
  * declarations of all files. */
 int require_from_script(lua_State *L);
 
+/** Whether the name is valid, and belongs to no built-in module. */
+bool require_is_external(const char *name);
+
 #endif

@@ -8,6 +8,8 @@
 #include "script/vm/pattern.h"
 #include "script/vm/pending_table.h"
 #include "script/vm/require.h"
+#include "script/vm/source_set.h"
+#include "script/vm/stand_in.h"
 
 #include <lualib.h>
 #include <string.h>
@@ -276,6 +278,40 @@ static void add_grants(lua_State *L, int hidden, int globals,
     state->package_granted = contains(grants, "package");
 }
 
+static void add_stand_in(lua_State *L, int globals, const char *name)
+{
+    lua_getfield(L, globals, name);
+    if (lua_isnil(L, -1)) {
+        stand_in_push(L);
+        lua_setfield(L, globals, name);
+    }
+    lua_pop(L, 1);
+}
+
+static void add_stand_ins(lua_State *L, int globals)
+{
+    for (size_t i = 0; library_grants[i] != NULL; i++)
+        add_stand_in(L, globals, library_grants[i]);
+    for (size_t i = 0; i < sizeof(base_grants) / sizeof(base_grants[0]); i++)
+        for (const char *const *n = base_grants[i].names; *n != NULL; n++)
+            add_stand_in(L, globals, *n);
+}
+
+bool sandbox_grant_is_used(const char *grant, const struct source_set *sources)
+{
+    const char *name;
+
+    for (size_t i = 0; i < sizeof(base_grants) / sizeof(base_grants[0]); i++)
+        for (const char *const *n = base_grants[i].names; *n != NULL; n++)
+            if (strcmp(base_grants[i].grant, grant) == 0 &&
+                source_set_mentions(sources, *n))
+                return true;
+    for (size_t i = 0; (name = source_set_required(sources, i)) != NULL; i++)
+        if (strcmp(name, grant) == 0)
+            return true;
+    return source_set_mentions(sources, grant);
+}
+
 /* C libraries and the original globals bypass the sandbox's functions. */
 static bool sees_raw_tables(const struct script_state *state,
                             const char *const *grants)
@@ -319,6 +355,8 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     add_plain(L, hidden, globals, "bit", bit_names);
     add_plain(L, hidden, globals, "coroutine", coroutine_names);
     add_grants(L, hidden, globals, grants);
+    if (state->inputs.stands_in)
+        add_stand_ins(L, globals);
     installed_open(L, hidden, globals);
     compiler_restrict(L);
 

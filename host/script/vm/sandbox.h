@@ -18,4 +18,7 @@ enum status sandbox_check_grants(const char *const *grants,
  */
 void sandbox_open(lua_State *L, const char *const *grants, bool jit);
 
+/** Whether the files name anything that the grant provides. */
+bool sandbox_grant_is_used(const char *grant, const struct source_set *sources);
+
 #endif

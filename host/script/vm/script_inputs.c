@@ -1,17 +1,19 @@
 #include "script/vm/script_inputs.h"
 
+#include "script/vm/app_merge.h"
+#include "script/vm/app_table.h"
 #include "script/vm/probe.h"
 #include "script/vm/state.h"
 
 #include <string.h>
 
-void script_inputs_push_config(lua_State *L, const struct script_inputs *inputs)
+const char *script_inputs_own_release(const struct script_inputs *inputs)
 {
-    const char *chunk = inputs->config != NULL ? inputs->config : "return {}";
-
-    if (luaL_loadbufferx(L, chunk, strlen(chunk), "=app", "t") != 0)
-        (void)lua_error(L);
-    lua_call(L, 0, 1);
+    if (inputs->spelled != NULL)
+        return inputs->spelled;
+    return inputs->config == NULL || strcmp(inputs->config, "{}") == 0
+               ? "{}"
+               : APP_TABLE_OWN;
 }
 
 static int call_mock(lua_State *L)
@@ -50,7 +52,7 @@ void script_inputs_register(lua_State *L)
 {
     const struct script_inputs *inputs = &script_state_of(L)->inputs;
 
-    script_inputs_push_config(L, inputs);
+    app_merge_push(L, inputs);
     lua_setfield(L, -2, "config");
     lua_pushboolean(L, inputs->strict);
     lua_setfield(L, -2, "strict");

@@ -10,13 +10,17 @@
 /** Lua states borrow these members, each of which may be NULL. Lists end with
  * NULL. */
 struct script_inputs {
-    char **modules;      /* installed modules that scripts may require */
-    char *config;        /* a Lua chunk that returns the `app` table */
-    char **secrets;      /* masked in messages; see base/secrets.h */
-    bool strict;         /* see script/value/declared_value.h */
-    bool observes;       /* also warn of the mistakes that take time to find */
-    bool in_spec;        /* a query with bad SQL fails only when it runs */
-    bool folds_unique;   /* testing.project enforces `unique` */
+    char **modules; /* installed modules that scripts may require */
+    char *config;   /* the host's `app`; see script/vm/app_table.h */
+    char *spelled;  /* its part in a release; see script/vm/app_spelled.h */
+    const char *released; /* that part of the release that is loaded */
+    bool rereads;      /* `released` is from the host's edited configuration */
+    bool stands_in;    /* see script/vm/stand_in.h */
+    char **secrets;    /* masked in messages; see base/secrets.h */
+    bool strict;       /* see script/value/declared_value.h */
+    bool observes;     /* also warn of the mistakes that take time to find */
+    bool in_spec;      /* the testing kit has loaded the scripts */
+    bool folds_unique; /* testing.project enforces `unique` */
     bool calls_services; /* http.allow is set: reruns must be reproducible */
     /** Asks a spec about a mocked module. The reply lives until the next call,
      * and is TEXT_NONE on failure. */
@@ -30,9 +34,9 @@ struct script_inputs {
 
 struct lua_State;
 
-/** Pushes a new copy of the `app` table. May raise. */
-void script_inputs_push_config(struct lua_State *L,
-                               const struct script_inputs *inputs);
+/** The part of `app` in a release of the host's files. Values that come from no
+ * configuration file, as in a spec, are all the host's own. */
+const char *script_inputs_own_release(const struct script_inputs *inputs);
 
 /** Adds `config`, `strict`, `breakpoint` and `mock` to the table on top of a
  * script state's stack. */

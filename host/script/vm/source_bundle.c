@@ -3,18 +3,22 @@
 #include "script/vm/source_set_parts.h"
 
 /*
- * Format: MAGIC, the files, then the modules. Each list starts with its count.
- * A file has flags, a name, its content and the list of names that it requires.
- * A module has a name and a file number (from 1, or 0 for none). Numbers and
- * lengths take 4 bytes, little-endian.
+ * The database stores this format, so a change needs a new MAGIC, and the
+ * reader must keep the earlier ones. Numbers and lengths take 4 bytes,
+ * little-endian.
+ *
+ *   bundle    MAGIC, count, files, count, modules, settings
+ *   file      flags, name, content, count, the names that it requires
+ *   module    name, the name of its file
+ *   settings  strict, app, keys, needs
+ *
+ * Every list is sorted by name, so equal sets have equal bytes.
  */
-#define MAGIC TEXT_LITERAL("MTB1")
+#define MAGIC TEXT_LITERAL("MTB2")
 
 enum file_flag {
     FILE_DECLARES = 1 << 0,
     FILE_OTHER = 1 << 1,
-    FILE_LATE = 1 << 2,
-    FILE_FLAGS = FILE_DECLARES | FILE_OTHER | FILE_LATE,
 };
 
 /* --- writing
@@ -35,52 +39,43 @@ static void put_text(struct buffer *out, struct text text)
 
 static void put_file(struct buffer *out, const struct source_file *file)
 {
-    size_t count = 0;
-
     put_number(out, (file->declares ? FILE_DECLARES : 0u) |
-                        (file->other ? FILE_OTHER : 0u) |
-                        (file->late ? FILE_LATE : 0u));
+                        (file->other ? FILE_OTHER : 0u));
     put_text(out, text_of(file->chunk));
     put_text(out, file->text);
-    for (const struct wanted *w = file->wanted; w != NULL; w = w->next)
-        count++;
-    put_number(out, count);
-    for (const struct wanted *w = file->wanted; w != NULL; w = w->next)
-        put_text(out, text_of(w->module));
+    put_number(out, file->wanted.count);
+    for (size_t i = 0; i < file->wanted.count; i++)
+        put_text(out, text_of(((struct module *)file->wanted.items[i])->name));
 }
 
-/* Returns the file's number, starting at 1, or 0 for no file. */
-static size_t number_of(const struct source_set *set,
-                        const struct source_file *file)
+static void put_modules(struct buffer *out, const struct named_list *modules)
 {
-    size_t number = 1;
+    size_t count = 0;
 
-    if (file == NULL)
-        return 0;
-    for (const struct source_file *f = set->files; f != NULL && f != file;
-         f = f->next)
-        number++;
-    return number;
+    for (size_t i = 0; i < modules->count; i++)
+        count += ((struct module *)modules->items[i])->file != NULL;
+    put_number(out, count);
+    for (size_t i = 0; i < modules->count; i++) {
+        const struct module *module = modules->items[i];
+
+        if (module->file == NULL)
+            continue;
+        put_text(out, text_of(module->name));
+        put_text(out, text_of(module->file->chunk));
+    }
 }
 
 void source_bundle_write(const struct source_set *set, struct buffer *out)
 {
-    size_t count = 0;
-
     buffer_append_text(out, MAGIC);
-    for (const struct source_file *f = set->files; f != NULL; f = f->next)
-        count++;
-    put_number(out, count);
-    for (const struct source_file *f = set->files; f != NULL; f = f->next)
-        put_file(out, f);
-    count = 0;
-    for (const struct module *m = set->modules; m != NULL; m = m->next)
-        count++;
-    put_number(out, count);
-    for (const struct module *m = set->modules; m != NULL; m = m->next) {
-        put_text(out, text_of(m->name));
-        put_number(out, number_of(set, m->file));
-    }
+    put_number(out, set->files.count);
+    for (size_t i = 0; i < set->files.count; i++)
+        put_file(out, set->files.items[i]);
+    put_modules(out, &set->modules);
+    put_number(out, set->settings.strict);
+    put_text(out, set->settings.app);
+    put_text(out, set->settings.keys);
+    put_text(out, set->settings.needs);
 }
 
 /* --- reading
@@ -122,87 +117,70 @@ static struct text take_text(struct cursor *cursor)
     return text;
 }
 
-static struct text take_name(struct cursor *cursor)
+static const char *take_name(struct cursor *cursor, struct source_set *set)
 {
-    struct text name = take_text(cursor);
+    const struct text name = take_text(cursor);
 
     if (name.len == 0 || memchr(name.data, '\0', name.len) != NULL)
         cursor->bad = true;
-    return name;
+    return arena_string(&set->arena, name);
 }
 
-static struct source_file *read_file(struct cursor *cursor,
-                                     struct source_set *set)
+static void read_file(struct cursor *cursor, struct source_set *set)
 {
-    size_t flags = take_number(cursor);
-    struct text name = take_name(cursor);
-    struct text content = take_text(cursor);
-    size_t count = take_number(cursor);
-    struct source_file *file;
-    const char *chunk;
+    const size_t flags = take_number(cursor);
+    const char *chunk = take_name(cursor, set);
+    const struct text content = take_text(cursor);
+    const size_t count = take_number(cursor);
 
-    if (cursor->bad || (flags & ~(size_t)FILE_FLAGS) != 0) {
-        cursor->bad = true;
-        return NULL;
-    }
-    chunk = arena_string(&set->arena, name);
-    if ((flags & FILE_OTHER) != 0)
-        source_set_add_other(set, chunk, content);
-    else
+    cursor->bad |= flags > (FILE_DECLARES | FILE_OTHER) ||
+                   source_set_find(&set->files, chunk) != NULL;
+    if (cursor->bad)
+        return;
+    (void)source_set_add_file(set, chunk, content, (flags & FILE_OTHER) != 0);
+    if ((flags & FILE_DECLARES) != 0)
         source_set_add(set, chunk, NULL, content);
-    file = set->files;
-    cursor->bad = strcmp(file->chunk, chunk) != 0; /* names must be unique */
-    file->declares = (flags & FILE_DECLARES) != 0;
-    file->late = (flags & FILE_LATE) != 0;
-    for (size_t i = 0; i < count && !cursor->bad; i++) {
-        struct text module = take_name(cursor);
-
-        if (!cursor->bad)
-            source_set_require(set, chunk, arena_string(&set->arena, module));
-    }
-    return file;
+    for (size_t i = 0; i < count && !cursor->bad; i++)
+        source_set_require(set, chunk, take_name(cursor, set));
 }
 
-static void read_modules(struct cursor *cursor, struct source_set *set,
-                         struct source_file *const *files, size_t nfiles)
+static void read_module(struct cursor *cursor, struct source_set *set)
 {
-    size_t count = take_number(cursor);
+    const char *name = take_name(cursor, set);
+    const char *chunk = take_name(cursor, set);
 
-    for (size_t i = 0; i < count && !cursor->bad; i++) {
-        struct text name = take_name(cursor);
-        size_t number = take_number(cursor);
+    cursor->bad |= source_set_find(&set->files, chunk) == NULL;
+    if (!cursor->bad)
+        source_set_add(set, chunk, name, TEXT_NONE);
+}
 
-        if (cursor->bad || number > nfiles) {
-            cursor->bad = true;
-            return;
-        }
-        (void)source_set_add_module(set, arena_string(&set->arena, name),
-                                    number > 0 ? files[number - 1] : NULL);
-    }
+static void read_settings(struct cursor *cursor, struct source_set *set)
+{
+    struct source_settings settings = {.strict = take_number(cursor) != 0};
+
+    settings.app = take_text(cursor);
+    settings.keys = take_text(cursor);
+    settings.needs = take_text(cursor);
+    source_set_configure(set, &settings);
 }
 
 enum status source_bundle_read(struct text bytes, struct source_set **set_out,
                                struct diag *diag)
 {
     struct cursor cursor = {bytes, false};
-    struct source_set *set = source_set_new();
-    struct source_file **files = NULL;
-    size_t count, got = 0;
+    struct source_set *set;
 
-    cursor.bad = bytes.len < MAGIC.len ||
-                 memcmp(bytes.data, MAGIC.data, MAGIC.len) != 0;
-    if (!cursor.bad) {
-        cursor.left.data += MAGIC.len;
-        cursor.left.len -= MAGIC.len;
-    }
-    count = cursor.bad ? 0 : take_number(&cursor);
-    while (got < count && !cursor.bad) {
-        files = arena_grow(&set->arena, files, got,
-                           sizeof(struct source_file *));
-        files[got++] = read_file(&cursor, set);
-    }
-    if (!cursor.bad)
-        read_modules(&cursor, set, files, got);
+    if (bytes.len < MAGIC.len || memcmp(bytes.data, MAGIC.data, MAGIC.len) != 0)
+        return diag_set(diag, STATUS_INVALID,
+                        "the script data is damaged, or needs a later version "
+                        "of Moontide");
+    (void)take_number(&cursor);
+    set = source_set_new();
+    for (size_t n = take_number(&cursor); n > 0 && !cursor.bad; n--)
+        read_file(&cursor, set);
+    for (size_t n = take_number(&cursor); n > 0 && !cursor.bad; n--)
+        read_module(&cursor, set);
+    read_settings(&cursor, set);
     if (cursor.bad || cursor.left.len > 0) {
         source_set_free(set);
         return diag_set(diag, STATUS_INVALID, "the script data is damaged");

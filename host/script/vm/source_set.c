@@ -10,7 +10,11 @@
 
 struct source_set *source_set_new(void)
 {
-    return mem_alloc(sizeof(struct source_set));
+    struct source_set *set = mem_alloc(sizeof(*set));
+
+    set->settings.app = TEXT_LITERAL("{}");
+    set->settings.keys = set->settings.needs = TEXT_LITERAL("");
+    return set;
 }
 
 void source_set_free(struct source_set *set)
@@ -22,57 +26,69 @@ void source_set_free(struct source_set *set)
     mem_free(set);
 }
 
-static struct source_file *find_file(const struct source_set *set,
-                                     const char *chunk)
+static const char *name_at(const struct named_list *list, size_t i)
 {
-    struct source_file *file = set->files;
-
-    while (file != NULL && strcmp(file->chunk, chunk) != 0)
-        file = file->next;
-    return file;
+    return *(const char **)list->items[i];
 }
 
-static struct module *find_module(const struct source_set *set,
-                                  const char *name)
+/* The index of the first item whose name is not less than `name`. */
+static size_t place_of(const struct named_list *list, const char *name)
 {
-    struct module *module = set->modules;
+    size_t low = 0, high = list->count;
 
-    while (module != NULL && strcmp(module->name, name) != 0)
-        module = module->next;
-    return module;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+
+        if (strcmp(name_at(list, middle), name) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
 }
 
-struct module *source_set_add_module(struct source_set *set, const char *name,
-                                     struct source_file *file)
+void *source_set_find(const struct named_list *list, const char *name)
 {
-    struct module *module = find_module(set, name);
+    const size_t at = place_of(list, name);
+
+    return at < list->count && strcmp(name_at(list, at), name) == 0
+               ? list->items[at]
+               : NULL;
+}
+
+/* Does nothing if the list has the item already. */
+static void insert(struct source_set *set, struct named_list *list, void *item)
+{
+    const size_t at = place_of(list, *(const char **)item);
+
+    if (at < list->count && list->items[at] == item)
+        return;
+    list->items = arena_grow(&set->arena, list->items, list->count,
+                             sizeof(item));
+    memmove(list->items + at + 1, list->items + at,
+            (list->count++ - at) * sizeof(item));
+    list->items[at] = item;
+}
+
+static struct module *add_module(struct source_set *set, const char *name)
+{
+    struct module *module = source_set_find(&set->modules, name);
 
     if (module == NULL) {
         module = arena_alloc_zero(&set->arena, sizeof(*module));
         module->name = arena_string(&set->arena, text_of(name));
-        module->next = set->modules;
-        set->modules = module;
+        insert(set, &set->modules, module);
     }
-    if (file != NULL)
-        module->file = file;
     return module;
 }
 
 static void want(struct source_set *set, struct source_file *file,
                  struct text module)
 {
-    struct wanted *wanted = file->wanted;
-
-    while (wanted != NULL && !text_equal(text_of(wanted->module), module))
-        wanted = wanted->next;
-    /* ignore duplicates, and names that no file can have */
-    if (wanted != NULL || module.len == 0 ||
-        memchr(module.data, '\0', module.len) != NULL)
-        return;
-    wanted = arena_alloc(&set->arena, sizeof(*wanted));
-    wanted->module = arena_string(&set->arena, module);
-    wanted->next = file->wanted;
-    file->wanted = wanted;
+    /* No file can have such a name. */
+    if (module.len > 0 && memchr(module.data, '\0', module.len) == NULL)
+        insert(set, &file->wanted,
+               add_module(set, arena_string(&set->arena, module)));
 }
 
 static void add_token(struct digest *digest, const struct lua_token *token)
@@ -116,16 +132,29 @@ static void read_tokens(struct source_set *set, struct source_file *file)
     lua_lexer_free(&lexer);
 }
 
-static struct source_file *add_file(struct source_set *set, const char *chunk,
-                                    struct text source)
+struct source_file *source_set_add_file(struct source_set *set,
+                                        const char *chunk, struct text source,
+                                        bool other)
 {
     struct source_file *file = arena_alloc_zero(&set->arena, sizeof(*file));
+    struct digest digest;
 
     file->chunk = arena_string(&set->arena, text_of(chunk));
     file->text = arena_copy(&set->arena, source);
-    file->next = set->files;
-    set->files = file;
+    digest_begin(&digest);
+    digest_text(&digest, file->text);
+    digest_end(&digest, file->content);
+    file->other = other;
+    insert(set, &set->files, file);
+    if (!other)
+        read_tokens(set, file);
     return file;
+}
+
+static struct source_file *find_file(const struct source_set *set,
+                                     const char *chunk)
+{
+    return source_set_find(&set->files, chunk);
 }
 
 void source_set_add(struct source_set *set, const char *chunk,
@@ -133,21 +162,21 @@ void source_set_add(struct source_set *set, const char *chunk,
 {
     struct source_file *file = find_file(set, chunk);
 
-    if (file == NULL) {
-        file = add_file(set, chunk, source);
-        read_tokens(set, file);
-    }
-    if (module != NULL)
-        (void)source_set_add_module(set, module, file);
-    else
+    if (file == NULL)
+        file = source_set_add_file(set, chunk, source, false);
+    if (module != NULL) {
+        add_module(set, module)->file = file;
+    } else {
         file->declares = true;
+        insert(set, &set->declaring, file);
+    }
 }
 
 void source_set_add_other(struct source_set *set, const char *path,
                           struct text content)
 {
     if (find_file(set, path) == NULL)
-        add_file(set, path, content)->other = true;
+        (void)source_set_add_file(set, path, content, true);
 }
 
 void source_set_require(struct source_set *set, const char *chunk,
@@ -166,15 +195,24 @@ struct text source_set_text(const struct source_set *set, const char *chunk)
     return file != NULL ? file->text : TEXT_NONE;
 }
 
+static bool give(const struct source_file *file, const char **chunk,
+                 struct text *source)
+{
+    if (file == NULL)
+        return false;
+    *chunk = file->chunk;
+    *source = file->text;
+    return true;
+}
+
 bool source_set_late(const struct source_set *set, size_t n, const char **chunk,
                      struct text *source)
 {
-    for (const struct source_file *f = set->files; f != NULL; f = f->next) {
-        if (!f->late || n-- > 0)
-            continue;
-        *chunk = f->chunk;
-        *source = f->text;
-        return true;
+    for (size_t i = 0; i < set->files.count; i++) {
+        const struct source_file *file = set->files.items[i];
+
+        if (file->late && n-- == 0)
+            return give(file, chunk, source);
     }
     return false;
 }
@@ -182,20 +220,8 @@ bool source_set_late(const struct source_set *set, size_t n, const char **chunk,
 bool source_set_declaring(const struct source_set *set, size_t n,
                           const char **chunk, struct text *source)
 {
-    for (const struct source_file *f = set->files; f != NULL; f = f->next) {
-        size_t before = 0;
-
-        if (!f->declares)
-            continue;
-        for (const struct source_file *g = set->files; g != NULL; g = g->next)
-            before += g->declares && strcmp(g->chunk, f->chunk) < 0;
-        if (before != n)
-            continue;
-        *chunk = f->chunk;
-        *source = f->text;
-        return true;
-    }
-    return false;
+    return n < set->declaring.count &&
+           give(set->declaring.items[n], chunk, source);
 }
 
 bool source_set_is_sealed(const struct source_set *set)
@@ -206,90 +232,156 @@ bool source_set_is_sealed(const struct source_set *set)
 bool source_set_module(const struct source_set *set, const char *module,
                        const char **chunk, struct text *source)
 {
-    const struct module *found = find_module(set, module);
+    const struct module *found = source_set_find(&set->modules, module);
 
-    if (found == NULL || found->file == NULL)
-        return false;
-    *chunk = found->file->chunk;
-    *source = found->file->text;
-    return true;
+    return found != NULL && give(found->file, chunk, source);
 }
 
-/* --- the version
- * -------------------------------------------------------------------------- */
-
-static int compare_digests(const void *a, const void *b)
+const char *source_set_required(const struct source_set *set, size_t n)
 {
-    return strcmp(((const struct source_digest *)a)->file,
-                  ((const struct source_digest *)b)->file);
+    return n < set->modules.count ? name_at(&set->modules, n) : NULL;
 }
+
+bool source_set_mentions(const struct source_set *set, const char *name)
+{
+    bool found = false;
+
+    for (size_t i = 0; !found && i < set->files.count; i++) {
+        const struct source_file *file = set->files.items[i];
+        struct lua_lexer lexer = {.source = file->text, .line = 1};
+        struct lua_token token;
+        bool is_member = false;
+
+        if (file->other ||
+            memmem(file->text.data, file->text.len, name, strlen(name)) == NULL)
+            continue;
+        for (lua_token_next(&lexer, &token);
+             !found && token.kind != LUA_TOKEN_END;
+             lua_token_next(&lexer, &token)) {
+            found = !is_member && lua_token_is(&token, name);
+            is_member = lua_token_is(&token, ".") || lua_token_is(&token, ":");
+        }
+        lua_lexer_free(&lexer);
+    }
+    return found;
+}
+
+const struct source_settings *source_set_settings(const struct source_set *set)
+{
+    return &set->settings;
+}
+
+void source_set_configure(struct source_set *set,
+                          const struct source_settings *settings)
+{
+    set->settings = (struct source_settings){
+        .strict = settings->strict,
+        .app = arena_copy(&set->arena, settings->app),
+        .keys = arena_copy(&set->arena, settings->keys),
+        .needs = arena_copy(&set->arena, settings->needs),
+    };
+}
+
+void source_set_describe(const struct source_set *set, struct buffer *out)
+{
+    buffer_printf(
+        out, "strict = %s\napp = ", set->settings.strict ? "true" : "false");
+    buffer_append_text(out, set->settings.app);
+    buffer_append_char(out, '\n');
+}
+
+/* --- the version ---------------------------------------------------------- */
 
 const struct source_digest *source_set_files(struct source_set *set,
                                              size_t *count)
 {
-    size_t n = 0;
-
-    *count = set->ndigests;
+    *count = set->files.count;
     if (set->digests != NULL)
         return set->digests;
-    for (const struct source_file *f = set->files; f != NULL; f = f->next)
-        n++;
-    set->digests = mem_alloc((n + 1) * sizeof(*set->digests));
-    for (const struct source_file *f = set->files; f != NULL; f = f->next) {
-        struct source_digest *made = &set->digests[set->ndigests++];
-        struct digest digest;
+    set->digests = mem_alloc((*count + 1) * sizeof(*set->digests));
+    for (size_t i = 0; i < *count; i++) {
+        const struct source_file *file = set->files.items[i];
 
-        made->file = f->chunk;
-        digest_begin(&digest);
-        digest_text(&digest, f->text);
-        digest_end(&digest, made->digest);
+        set->digests[i].file = file->chunk;
+        memcpy(set->digests[i].digest, file->content, sizeof(file->content));
     }
-    qsort(set->digests, n, sizeof(*set->digests), compare_digests);
-    *count = n;
     return set->digests;
 }
 
-void source_set_version(struct source_set *set, char out[DIGEST_LEN + 1])
+static void add_use(struct digest *digest, const char *role, const char *name,
+                    const struct source_file *file)
 {
-    size_t count;
-    const struct source_digest *files = source_set_files(set, &count);
+    digest_text(digest, text_of(role));
+    digest_text(digest, text_of(name));
+    digest_text(digest, text_of(file->content));
+    digest_integer(digest, file->other);
+    for (size_t i = 0; i < file->wanted.count; i++) {
+        const struct module *module = file->wanted.items[i];
+
+        if (module->file != NULL)
+            digest_text(digest, text_of(module->name));
+    }
+    digest_text(digest, TEXT_NONE);
+}
+
+/* A file counts under the name by which it is loaded. Its path would depend on
+ * the setting `scripts`. */
+void source_set_version(const struct source_set *set, char out[DIGEST_LEN + 1])
+{
     struct digest digest;
 
     digest_begin(&digest);
-    for (size_t i = 0; i < count; i++) {
-        digest_text(&digest, text_of(files[i].file));
-        digest_text(&digest, text_of(files[i].digest));
+    for (size_t i = 0; i < set->declaring.count; i++) {
+        const struct source_file *file = set->declaring.items[i];
+        const char *slash = strrchr(file->chunk, '/');
+
+        add_use(&digest, "script", slash != NULL ? slash + 1 : file->chunk,
+                file);
     }
+    for (size_t i = 0; i < set->modules.count; i++) {
+        const struct module *module = set->modules.items[i];
+
+        if (module->file != NULL)
+            add_use(&digest, "module", module->name, module->file);
+    }
+    for (size_t i = 0; i < set->files.count; i++) {
+        const struct source_file *file = set->files.items[i];
+
+        if (file->other)
+            add_use(&digest, "other", file->chunk, file);
+    }
+    digest_integer(&digest, set->settings.strict);
+    digest_text(&digest, set->settings.app);
+    digest_text(&digest, set->settings.keys);
     digest_end(&digest, out);
 }
 
 /* --- a file and its dependencies ------------------------------------------ */
 
-/* Returns the module's record, reading its file if it has not been required
- * yet. */
-static const struct module *module_of(struct source_set *set,
-                                      const struct script_state *state,
-                                      const char *name)
+/* Reads the file of a module that has not been required yet. Returns whether it
+ * has searched for one. */
+static bool search(struct source_set *set, const struct script_state *state,
+                   struct module *module)
 {
-    const struct module *module = find_module(set, name);
     struct buffer source = BUFFER_EMPTY;
     char path[PATH_MAX], chunk[PATH_MAX];
 
-    if (module != NULL)
-        return module;
-    if (!set->sealed && require_find(state, name, path)) {
-        require_chunk_name(state, path, chunk, sizeof(chunk));
-        if (find_file(set, chunk) == NULL &&
-            encoding_read_file(&source, path, REQUIRE_SOURCE_LIMIT, NULL) ==
-                STATUS_OK) {
-            source_set_add(set, chunk, name, buffer_text(&source));
-            set->files->late = true;
-        } else if (find_file(set, chunk) != NULL) {
-            source_set_add(set, chunk, name, TEXT_NONE);
-        }
-        buffer_free(&source);
+    if (set->sealed || module->searched || module->file != NULL)
+        return false;
+    module->searched = true;
+    if (!require_find(state, module->name, path))
+        return true;
+    require_chunk_name(state, path, chunk, sizeof(chunk));
+    module->file = find_file(set, chunk);
+    if (module->file == NULL &&
+        encoding_read_file(&source, path, REQUIRE_SOURCE_LIMIT, NULL) ==
+            STATUS_OK) {
+        module->file = source_set_add_file(set, chunk, buffer_text(&source),
+                                           false);
+        module->file->late = true;
     }
-    return source_set_add_module(set, name, NULL);
+    buffer_free(&source);
+    return true;
 }
 
 struct reached {
@@ -297,24 +389,16 @@ struct reached {
     size_t count, capacity;
 };
 
-static bool is_reached(const struct reached *reached,
-                       const struct module *module)
-{
-    for (size_t i = 0; i < reached->count; i++)
-        if (reached->modules[i] == module)
-            return true;
-    return false;
-}
-
 static void reach(struct source_set *set, const struct script_state *state,
                   const struct source_file *file, struct reached *reached)
 {
-    for (const struct wanted *wanted = file->wanted; wanted != NULL;
-         wanted = wanted->next) {
-        const struct module *module = module_of(set, state, wanted->module);
+    for (size_t i = 0; i < file->wanted.count; i++) {
+        struct module *module = file->wanted.items[i];
 
-        if (module->file == NULL || is_reached(reached, module))
+        (void)search(set, state, module);
+        if (module->file == NULL || module->walk == set->walks)
             continue;
+        module->walk = set->walks;
         if (reached->count == reached->capacity) {
             reached->capacity = 2 * reached->count + 16;
             reached->modules = mem_grow(reached->modules, reached->capacity,
@@ -326,17 +410,12 @@ static void reach(struct source_set *set, const struct script_state *state,
 
 void source_set_seal(struct source_set *set, const struct script_state *state)
 {
-    const struct source_file *first, *done = NULL;
-
-    /* Files read during a pass are prepended to the list, so repeat the pass
-     * for the new files. */
-    do {
-        first = set->files;
-        for (const struct source_file *f = first; f != done; f = f->next)
-            for (const struct wanted *w = f->wanted; w != NULL; w = w->next)
-                (void)module_of(set, state, w->module);
-        done = first;
-    } while (set->files != first);
+    /* A file that is read may add modules anywhere in the list. */
+    for (bool searched = true; searched;) {
+        searched = false;
+        for (size_t i = 0; i < set->modules.count; i++)
+            searched |= search(set, state, set->modules.items[i]);
+    }
     set->sealed = true;
 }
 
@@ -353,6 +432,7 @@ void source_set_digest(struct source_set *set, const struct script_state *state,
     struct reached reached = {.count = 0};
     struct digest digest;
 
+    set->walks++;
     digest_begin(&digest);
     if (file != NULL) {
         digest_text(&digest, text_of(file->digest));

@@ -1,8 +1,9 @@
 /*
- * Source set -- the files that one load of an application has read. Their bytes
- * define the version. Their tokens show which file requires which, and give a
- * digest of a file with its dependencies. That digest ignores comments, white
- * space, the application's location and the load order.
+ * Source set -- the files that one load of an application has read, and the
+ * settings that belong to them. Together they are a release. The files' tokens
+ * show which file requires which, and give a digest of a file with its
+ * dependencies. That digest ignores comments, white space, the application's
+ * location and the load order.
  *
  * The loader and `require` fill the set, which lives as long as the script
  * (state->sources). Once it is sealed, `require` reads from it instead of the
@@ -12,6 +13,7 @@
 #ifndef HOST_SCRIPT_VM_SOURCE_SET_H
 #define HOST_SCRIPT_VM_SOURCE_SET_H
 
+#include "base/buffer.h"
 #include "base/digest.h"
 
 #include <stdbool.h>
@@ -66,6 +68,28 @@ bool source_set_is_sealed(const struct source_set *set);
 bool source_set_module(const struct source_set *set, const char *module,
                        const char **chunk, struct text *source);
 
+/** The nth name that a file requires, or NULL past the end. */
+const char *source_set_required(const struct source_set *set, size_t n);
+
+/** Whether a Lua file has a variable with this name. */
+bool source_set_mentions(const struct source_set *set, const char *name);
+
+/** The part of a release that does not come from its files. */
+struct source_settings {
+    bool strict;
+    struct text app;   /* see script/vm/app_spelled.h */
+    struct text keys;  /* see script/script_needs.h */
+    struct text needs; /* the same; the version does not cover it */
+};
+
+/** The texts end with a NUL. */
+const struct source_settings *source_set_settings(const struct source_set *set);
+/** Copies the settings. */
+void source_set_configure(struct source_set *set,
+                          const struct source_settings *settings);
+/** Appends `strict` and `app` as lines for an operator. */
+void source_set_describe(const struct source_set *set, struct buffer *out);
+
 /** One file of a version. */
 struct source_digest {
     const char *file; /* "handlers/x.lua" */
@@ -76,9 +100,9 @@ struct source_digest {
 const struct source_digest *source_set_files(struct source_set *set,
                                              size_t *count);
 
-/** Writes the digest of all file names and contents. Two sets have the same
- * digest only if their files are equal. */
-void source_set_version(struct source_set *set, char out[DIGEST_LEN + 1]);
+/** Writes the digest of a release. Two sets with the same digest run the same
+ * code, so a digest authenticates a bundle. It is stored, and never changes. */
+void source_set_version(const struct source_set *set, char out[DIGEST_LEN + 1]);
 
 /**
  * The digest of the tokens of a file and of all files that it requires,

@@ -5,7 +5,7 @@
 #include "base/clock.h"
 #include "base/encoding.h"
 #include "base/memory.h"
-#include "script/vm/app_table.h"
+#include "script/vm/app_spelled.h"
 #include "script/vm/lua_call.h"
 
 #include <stdlib.h>
@@ -203,6 +203,7 @@ static enum status give(struct flat *flat, table_entry_fn fn, void *arg,
 
 struct file_run {
     struct flat flat;
+    struct app_spelled spelled;
     struct text source;
     const char *name;   /* chunk name */
     const char *folder; /* base of relative paths in `file` */
@@ -316,6 +317,12 @@ static int step_run(lua_State *L)
         return luaL_error(L, "%s: must return a table, not a %s", run->name,
                           luaL_typename(L, -1));
     take_table(L, lua_gettop(L), 0, &run->flat);
+    if (!run->flat.bad && run->reader != NULL && run->reader->spelled != NULL) {
+        const struct buffer *found = &run->spelled.app.source;
+
+        app_spelled_find(&run->spelled, L, run->source);
+        *run->reader->spelled = mem_copy_text(found->data, found->len);
+    }
     return 0;
 }
 
@@ -408,6 +415,7 @@ enum status table_file_run(const char *path, struct text source,
     if (status == STATUS_OK)
         status = give(&run.flat, fn, arg, diag);
     flat_free(&run.flat);
+    app_spelled_free(&run.spelled);
     buffer_free(&folder);
     return status;
 }

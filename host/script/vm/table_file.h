@@ -23,7 +23,7 @@ enum table_kind {
 };
 
 /** One leaf of the table. The whole table `app` is a single entry, with its Lua
- * source in `string` and its secrets in `items`. */
+ * expression in `string` and its secrets in `items`. */
 struct table_entry {
     const char *key; /* dotted path */
     enum table_kind kind;
@@ -47,6 +47,9 @@ struct table_file_reader {
     /* Gets each variable that is unset and was read without a default, once.
      * The list ends with NULL, and the caller frees it. May be NULL. */
     char ***unset;
+    /* Gets the result of app_spelled_find, which the caller frees. May be
+     * NULL. */
+    char **spelled;
 };
 
 enum status table_file_read(const char *path, struct buffer *source,

@@ -26,8 +26,13 @@ conversion_fn *conversions_find(const char *step);
 
 conversion_fn convert_saga_steps;
 conversion_fn convert_job_errors;
+conversion_fn convert_job_route;
+conversion_fn convert_job_gap;
 conversion_fn convert_failure_class;
 conversion_fn convert_stack_trace;
 conversion_fn convert_fingerprint;
+conversion_fn convert_awaited_type;
+conversion_fn convert_left_type;
+conversion_fn convert_missed_range;
 
 #endif

@@ -10,6 +10,8 @@ static const struct {
     const char *column;
 } RETIRED_COLUMNS[] = {
     {TABLE_CONSUMERS, "declaration_fingerprint"},
+    {TABLE_SCHEDULES, "former"},
+    {TABLE_SCHEDULES, "wanted"},
     {TABLE_COUNT, NULL},
 };
 

@@ -1,6 +1,20 @@
 #include "store/migration/old_hosts.h"
 
+#include "base/clock.h"
 #include "store/migration/migration_step.h"
+
+#define INTERVAL_MIN_US CLOCK_SECOND
+#define INTERVAL_MAX_US (30 * CLOCK_SECOND)
+#define MISSED          4 /* renewals */
+
+int64_t old_hosts_timeout(int64_t lease_duration_us)
+{
+    const int64_t interval = lease_duration_us / 3;
+
+    if (interval < INTERVAL_MIN_US)
+        return MISSED * INTERVAL_MIN_US;
+    return MISSED * (interval < INTERVAL_MAX_US ? interval : INTERVAL_MAX_US);
+}
 
 static enum status take_host(void *arg, struct db_rows *row, struct diag *diag)
 {

@@ -13,6 +13,10 @@ struct old_hosts {
     char machine[256]; /* where that came from */
 };
 
+/** How long after its last record a host of schema version 2 counts as stopped.
+ */
+int64_t old_hosts_timeout(int64_t lease_duration_us);
+
 enum status old_hosts_read(struct db *db,
                            const struct migration_options *options,
                            struct old_hosts *hosts,

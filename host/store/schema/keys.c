@@ -62,9 +62,13 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_ARCHIVED_TYPES] = {"archive_id, aggregate_type, event_type"},
     [TABLE_ARCHIVED_EVENTS] = {"event_id"},
     [TABLE_FORMER_NAMES] = {"name_digest"},
+    [TABLE_RELEASES] = {"application, deployment_no"},
+    [TABLE_WORKERS] = {"instance_id"},
     [TABLE_SAGA_ROUNDS] = {"message_id"},
     [TABLE_TYPED_TYPES] = {"event_type"},
     [TABLE_REBUILDS] = {"projection"},
+    [TABLE_REPLAY_SKIPS] =
+        {"projection, source_name, message_position, key_hash"},
     [TABLE_INBOX_SOURCES] = {"inbox_name"},
     [TABLE_INBOX_MARKS] = {"inbox_name, partition_no"},
 };

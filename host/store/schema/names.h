@@ -53,8 +53,6 @@
     X(SAGA_STEPS, "saga_steps_table", "SAGA_STEPS", "saga")                    \
     X(COMMAND_RESULTS, "command_results_table", "COMMAND_RESULTS", "saga")     \
     X(OUTBOX, "outbox_table", "OUTBOX", "outbox")                              \
-    X(SCRIPT_VERSIONS, "script_versions_table", "SCRIPT_VERSIONS",             \
-      "messaging")                                                             \
     X(SCHEMA_VERSION, "schema_version_table", "MOONTIDE_SCHEMA", "messaging")  \
     X(OUTBOX_PUBLISHERS, "outbox_publishers_table",                            \
       "MOONTIDE_OUTBOX_PUBLISHERS", "outbox")                                  \
@@ -105,7 +103,12 @@
     X(SAGA_ROUNDS, "saga_rounds_table", "MOONTIDE_SAGA_ROUNDS", "saga")        \
     X(FORMER_NAMES, "former_names_table", "MOONTIDE_FORMER_NAMES",             \
       "messaging")                                                             \
+    X(RELEASES, "releases_table", "MOONTIDE_RELEASES", "messaging")            \
+    X(WORKERS, "workers_table", "MOONTIDE_WORKERS", "messaging")               \
+    X(REPLAY_SKIPS, "replay_skips_table", "MOONTIDE_REPLAY_SKIPS", "cqrs")     \
     X(JOB_DETAILS, "job_details_table", "MOONTIDE_JOB_DETAILS", "messaging")   \
+    X(SCRIPT_VERSIONS, "script_versions_table", "SCRIPT_VERSIONS",             \
+      "messaging")                                                             \
     X(FAILURE_TRACES, "failure_traces_table", "MOONTIDE_FAILURE_TRACES",       \
       "messaging")                                                             \
     X(COMMAND_DIGESTS, "command_digests_table", "MOONTIDE_COMMAND_DIGESTS",    \

@@ -49,6 +49,31 @@ enum status owed_indexes_list(struct db *db, struct owed_list *list,
     return db_rows_each(db, DB_BIND(&query), take_table, list, diag);
 }
 
+static enum status take_reader(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    struct owed_list *list = arg;
+
+    (void)diag;
+    list->readers = arena_grow(&list->arena, list->readers, list->nreaders,
+                               sizeof(*list->readers));
+    list->readers[list->nreaders++] = arena_string(&list->arena,
+                                                   db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+enum status owed_indexes_read_readers(struct db *db, struct owed_list *list,
+                                      struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
+        status = db_rows_each(
+            db, SQL(OWED_INDEX_READERS, db_string(list->tables[i].name)),
+            take_reader, list, diag);
+    return status;
+}
+
 static enum status run_steps(struct db *db, const char *table,
                              const char *unwanted, struct diag *diag)
 {

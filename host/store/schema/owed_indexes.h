@@ -24,6 +24,8 @@ struct owed_list {
     struct arena arena; /* the caller frees it */
     struct owed_table *tables;
     size_t count;
+    const char **readers; /* see owed_indexes_read_readers */
+    size_t nreaders;
 };
 
 /** Records an index, in the transaction that creates its table. It requires
@@ -36,6 +38,10 @@ enum status owed_indexes_record(struct db *db, const char *table,
  * It sends nothing to a database that cannot owe indexes. */
 enum status owed_indexes_list(struct db *db, struct owed_list *list,
                               struct diag *diag) MUST_CHECK;
+
+/** Adds the names through which a statement may read the listed tables. */
+enum status owed_indexes_read_readers(struct db *db, struct owed_list *list,
+                                      struct diag *diag) MUST_CHECK;
 
 /** Creates the table's indexes and deletes their records, outside a
  * transaction. The columns in `unwanted`, separated by commas, get none. BUSY

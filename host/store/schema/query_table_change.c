@@ -77,6 +77,10 @@ static void plan_close(struct plan *p)
 static const struct index *find_index(const struct plan *p, const char *column,
                                       bool hosts)
 {
+    const struct db_shape_column *actual = db_shape_find(&p->actual, column);
+
+    if (actual != NULL)
+        column = db_shape_stored(actual);
     for (const struct index *i = p->indexes; i < p->indexes + p->nindexes; i++)
         if (strcasecmp(i->column, column) == 0 && i->hosts == hosts &&
             (hosts || i->unique))
@@ -219,7 +223,8 @@ static enum status plan_field(struct plan *p,
                       unique->name, wanted->name);
     /* The replay writes every value again, and checks that it is unique. */
     if (actual != NULL && !change.retype && wanted->unique)
-        status = has_duplicates(p, actual->name, &change.clear, diag);
+        status = has_duplicates(p, db_shape_stored(actual), &change.clear,
+                                diag);
     if (status == STATUS_OK && actual != NULL &&
         (change.retype || change.clear) && !p->change->force)
         status = has_users_values(p, actual->name, &users, diag);
@@ -257,9 +262,12 @@ static enum status take_object(void *arg, struct db_rows *row,
         add_loss(p, "", object);
     for (size_t i = 0; column != NULL && i < p->count; i++) {
         const struct db_column_change *change = &p->changes[i];
+        const struct db_shape_column *old = db_shape_find(&p->actual,
+                                                          change->column.name);
 
         if ((change->retype || change->clear) && p->obstacle.len == 0 &&
-            strcasecmp(change->column.name, column) == 0)
+            (strcasecmp(old->name, column) == 0 ||
+             strcasecmp(db_shape_stored(old), column) == 0))
             buffer_printf(&p->obstacle, TEXT_FORMAT " uses column %s",
                           TEXT_ARGS(object), column);
     }

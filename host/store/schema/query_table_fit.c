@@ -52,6 +52,8 @@ static void print_manual_reset(const struct names *names,
                       names->table[rows[i]], consumers, name.data);
     buffer_printf(out, "\n  DELETE FROM %s WHERE projection = %s;",
                   names->table[TABLE_EPOCHS], name.data);
+    buffer_printf(out, "\n  DELETE FROM %s WHERE projection = %s;",
+                  names->table[TABLE_REPLAY_SKIPS], name.data);
     buffer_printf(out,
                   "\n  DELETE FROM %s WHERE consumer_type = 'projection' AND "
                   "consumer_name = %s;",

@@ -36,6 +36,8 @@ static unsigned writes(enum table_id id, bool erases)
     case TABLE_ERASURES:
     case TABLE_ERASED_EVENTS:
         return erases ? all : 0;
+    case TABLE_RELEASES:
+        return erases ? 0 : all;
     case TABLE_SCHEMA_VERSION:
     case TABLE_PARTITION_METADATA:
     case TABLE_ARCHIVES:

@@ -21,8 +21,9 @@ enum status schema_guard_check(int64_t oldest_program, struct diag *diag)
     return refusal_set(diag, CAUSE);
 }
 
-static enum status judge(struct db_rows *row, struct diag *diag)
+static enum status judge(void *arg, struct db_rows *row, struct diag *diag)
 {
+    (void)arg;
     return schema_guard_check(db_get_int64(row, 0), diag);
 }
 
@@ -33,7 +34,8 @@ void schema_guard(struct db *db)
         .query = db_sql_of(db, SQL_SCHEMA_OLDEST_PROGRAM),
         .judge = judge,
         .assertion = counts ? db_sql_of(db, SQL_SCHEMA_ADMITS) : NULL,
-        .limit = SCHEMA_VERSION,
+        .params = {db_integer(SCHEMA_VERSION)},
+        .assertion_params = 1,
     };
 
     db_guard(db, &guard);

@@ -1,5 +1,6 @@
 #include "store/schema/table_definition.h"
 
+#include "base/hash.h"
 #include "driver/db/sql_scan.h"
 #include "store/schema/names.h"
 #include "store/schema/table_swap.h"
@@ -84,6 +85,70 @@ bool table_definition_statement(struct text *rest, const char *dialect,
     }
     *rest = (struct text){text_end(s->sql), 0};
     return true;
+}
+
+static bool is_modifier(struct text token)
+{
+    static const char *const words[] = {"UNIQUE",  "FULLTEXT", "SPATIAL",
+                                        "VIRTUAL", "UNLOGGED", NULL};
+
+    for (const char *const *word = words; *word != NULL; word++)
+        if (is_word(token, *word))
+            return true;
+    return false;
+}
+
+/* PostgreSQL would add an index without a name at every start. */
+static void append_index_name(struct text sql, const char *dialect,
+                              struct buffer *out)
+{
+    struct buffer tokens = BUFFER_EMPTY;
+
+    sql_scan_tokens(sql, dialect, &tokens);
+    if (tokens.len > 2 && tokens.data[tokens.len - 2] == ';')
+        tokens.len -= 2;
+    buffer_printf(out, " index_%08x",
+                  (unsigned)hash_fnv1a32(buffer_text(&tokens)));
+    buffer_free(&tokens);
+}
+
+/* No line is added, because an error names its line in the file. */
+static void append_repeatable(struct text sql, const char *dialect,
+                              struct buffer *out)
+{
+    struct text rest = sql, kind, next;
+    bool creates = sql_scan_next(&rest, dialect, &kind) &&
+                   is_word(kind, "CREATE") &&
+                   sql_scan_next(&rest, dialect, &kind);
+
+    if (creates && is_modifier(kind))
+        creates = sql_scan_next(&rest, dialect, &kind);
+    if (creates && (is_word(kind, "TABLE") || is_word(kind, "INDEX")) &&
+        sql_scan_next(&rest, dialect, &next) && !is_word(next, "IF") &&
+        !is_word(next, "CONCURRENTLY")) {
+        const size_t head = (size_t)(text_end(kind) - sql.data);
+
+        buffer_append(out, sql.data, head);
+        buffer_append_string(out, " IF NOT EXISTS");
+        if (is_word(kind, "INDEX") && is_word(next, "ON"))
+            append_index_name(sql, dialect, out);
+        sql = (struct text){sql.data + head, sql.len - head};
+    }
+    buffer_append_text(out, sql);
+}
+
+enum status table_definition_run(struct db *db, struct text script,
+                                 struct diag *diag)
+{
+    struct buffer sql = BUFFER_EMPTY;
+    struct table_statement s;
+    enum status status;
+
+    while (table_definition_statement(&script, db_dialect(db), &s))
+        append_repeatable(s.sql, db_dialect(db), &sql);
+    status = db_script(db, buffer_text(&sql), DB_SCRIPT, diag);
+    buffer_free(&sql);
+    return status;
 }
 
 static const char *unquote(const char *token, struct arena *arena)

@@ -27,6 +27,11 @@ struct table_statement {
 bool table_definition_statement(struct text *rest, const char *dialect,
                                 struct table_statement *statement);
 
+/** Runs a user's script as if each CREATE TABLE and CREATE INDEX had IF NOT
+ * EXISTS. */
+enum status table_definition_run(struct db *db, struct text script,
+                                 struct diag *diag) MUST_CHECK;
+
 /** REFUSED if an existing table lacks a column of the script. With `thorough`,
  * also if its primary key differs or a type is narrower; that creates a
  * temporary table. Call it outside of a transaction. */

@@ -1,5 +1,6 @@
 #include "store/topic/message.h"
 
+#include "base/json.h"
 #include "store/topic/topic_parts.h"
 
 /* Copies `text` to *at and advances *at. If text.data is NULL, the copy's .data
@@ -58,4 +59,14 @@ void topic_message_copy(struct arena *arena, struct db_rows *rows,
         .metadata = text_or_none(rows, PAGE_METADATA),
     };
     message_keep(arena, message);
+}
+
+bool message_is_rebuilt(const struct message *message)
+{
+    struct text value;
+
+    return message->cascade_depth > 0 && message->metadata.data != NULL &&
+           json_find_scalar(message->metadata, TEXT_LITERAL("rebuilt"),
+                            &value) &&
+           text_equal(value, TEXT_LITERAL("true"));
 }

@@ -23,6 +23,8 @@
 #define READ_MODEL_DELETED "read-model.Deleted"
 /** The type under which a reader receives a state that was superseded. */
 #define READ_MODEL_RETRACTED "read-model.Retracted"
+/** The metadata of a state that only a rebuild has changed. */
+#define READ_MODEL_REBUILT "{\"rebuilt\":true}"
 
 /** The event that follows an erasure. A handler for "*" does not receive it. */
 #define MESSAGE_FORGOTTEN "subject.Forgotten"
@@ -99,5 +101,8 @@ static inline const char *topic_table_source(const char *topic)
 
     return strncmp(topic, TOPIC_TABLE, len) == 0 ? topic + len : NULL;
 }
+
+/** Whether it is a read model's message with READ_MODEL_REBUILT. */
+bool message_is_rebuilt(const struct message *message);
 
 #endif

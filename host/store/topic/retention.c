@@ -134,6 +134,12 @@ static enum status sweep(struct db *db, struct retention *retention,
                             db_integer(report->start),
                             db_integer(SIZE(RETENTION_BATCH))),
                         &report->deleted, diag);
+    if (status == STATUS_OK && report->deleted < SIZE(RETENTION_BATCH))
+        status = db_execute(db,
+                            SQL(REPLAY_SKIPS_EXPIRE,
+                                db_string(TOPIC_EVENT_CAPTURE),
+                                db_integer(report->start)),
+                            NULL, diag);
     status = db_end(db, status, diag);
     if (status != STATUS_OK)
         return status;

@@ -131,8 +131,15 @@ function Ctx:cancel_jobs(unique) end
 --- Returns the state of a read model, or nil. Listeners and sagas only.
 ---@param projection string
 ---@param key string
+---@param options? { wait?: boolean } with `wait = false`, takes the row as it is
 ---@return table?
-function Ctx:read(projection, key) end
+function Ctx:read(projection, key, options) end
+
+--- Returns an aggregate's state as its next command would see it, or nil if its stream has no events.
+---@param aggregate string
+---@param id string
+---@return table?
+function Ctx:state(aggregate, id) end
 
 ---@class moontide.DispatchOptions
 ---@field metadata? table passed to the command
@@ -257,7 +264,7 @@ function Ctx:reply(type, payload, options) end
 ---@field aggregates? string[] aggregate types; default: all
 ---@field revision? integer raise it to request a rebuild
 ---@field renamed_from? string | string[] former names whose progress and data it takes over
----@field on_change? "rebuild"|"side-by-side" rebuild instead of halting when the declaration changes
+---@field on_change? "continue"|"rebuild"|"side-by-side" replaces the rebuild that follows every change
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
 ---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one worker
 ---@field key? fun(event: moontide.Event): moontide.Key, ... default: the message's key
@@ -275,7 +282,7 @@ function Ctx:reply(type, payload, options) end
 ---@field aggregates? string[] the aggregate types to read; default: all
 ---@field revision? integer raise it to request a rebuild
 ---@field renamed_from? string | string[] former names whose progress and data it takes over
----@field on_change? "rebuild" rebuild instead of halting when the declaration changes
+---@field on_change? "continue"|"rebuild"|"side-by-side" without it, a change needs a rebuild or `--accept`
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
 ---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one worker
 ---@field key? fun(event: moontide.Event): moontide.Key, ... default: the message's key
@@ -306,6 +313,7 @@ function moontide.sql_projection(name) end
 ---@field max_age? number | string deferred: older jobs fail
 ---@field renamed_from? string | string[] | false former names whose progress or jobs it takes; `false` prevents moves
 ---@field tables? string | table<string, string> an SQL file that creates its tables
+---@field on_rebuild? "ignore" | "handle" whether it gets the states that only a rebuild of its source has changed
 ---@field start? "now" | "beginning" skip or process the messages that exist at its first start
 ---@field source? moontide.Source | moontide.Source[] the topics to read; default "event-store"
 ---@field aggregates? string[] the aggregate types to read; default: all
@@ -453,6 +461,7 @@ function Saga:complete() end
 ---@field initial? fun(id: string): table returns the state of a new saga; default {}
 ---@field restart? boolean whether a start event begins a new saga after the previous one has completed
 ---@field unknown? "ignore" | "dead_letter" | "error" the policy for events without a saga
+---@field on_rebuild? "ignore" | "handle" whether it gets the states that only a rebuild of its source has changed
 ---@field start? "now" | "beginning" where the first run starts reading; default "beginning"
 ---@field source? moontide.Source | moontide.Source[] the topics to read; default "event-store"
 ---@field aggregates? string[] the aggregate types to read; default: all

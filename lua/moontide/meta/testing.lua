@@ -378,7 +378,9 @@ function Host:resume(consumer, options) end
 ---@field cancel? boolean
 ---@field restart? boolean
 ---@field force? boolean
+---@field replay_skipped? boolean also replays the messages that operators have skipped or deleted
 ---@field side_by_side? boolean
+---@field in_place? boolean
 ---@field rollback? boolean
 ---@field keep? string how long the previous table is kept
 ---@field finish? boolean

@@ -1,6 +1,8 @@
 -- Small batches and short delays: much happens between two kills.
 return {
   scripts = "handlers",
+  -- each process's own value, so that `rebuild --key` with it deploys nothing
+  app = { mended = env "MENDED" },
   partitions = 12,
   batch = 60,
   poll = { min_interval = "2ms", max_interval = "20ms" },

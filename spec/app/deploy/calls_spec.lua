@@ -65,8 +65,8 @@ dialect.each(function(database)
     it("cannot be removed, renamed or moved while a saga needs it", function()
       start(PAY .. HOLD .. SHIP, "order:hold")
       for steps, sentence in pairs {
-        [PAY .. SHIP] = "step 'hold' of saga 'A' is SENT, but .*call 'order:hold' has unfinished jobs",
-        [PAY .. HOLD:gsub("hold", "keep") .. SHIP] = "step 'hold' of saga 'A' is SENT, but",
+        [PAY .. SHIP] = "1 saga awaits the step 'hold'.*call 'order:hold' has unfinished jobs",
+        [PAY .. HOLD:gsub("hold", "keep") .. SHIP] = "1 saga awaits the step 'hold'",
         [HOLD .. SHIP] = "step 'pay' of saga 'A' is SUCCEEDED, but",
         [PAY .. SHIP:gsub("pivot = true", "compensate = false") .. HOLD] = "would skip the step 'ship'",
       } do
@@ -85,13 +85,11 @@ dialect.each(function(database)
       rig.host:call("jobs.pause", { listener = "order:hold" })
       rig:append("B", "Placed")
       rig:run()
-      assert.matches("1 saga awaits the step 'hold', which only later scripts declare", plan(3, PAY .. SHIP))
-      rig:reopen()
+      assert.matches("1 saga awaits the step 'hold'", plan(0, PAY .. SHIP))
+      rig:reload()
       rig:append("C", "Placed")
-      pass "2h"
-      assert.equal(2, emitted "Shipped")
       rig:script(order(PAY .. HOLD .. SHIP))
-      rig:reopen()
+      rig:reload()
       rig.host:call("jobs.resume", { listener = "order:hold" })
       pass "1m"
       assert.same({ 3, 0, 0 }, { emitted "Shipped", emitted "Refunded", rig.host:call("deadlines.list").total })
@@ -128,10 +126,10 @@ dialect.each(function(database)
       assert.matches("the compensation of its step 'pay' changes from `aggregate` to `call`", plan(3, PAY .. refused))
     end)
 
-    it("fails visibly, and sends no empty message, if a restart has turned it into a published command", function()
+    it("fails visibly, and sends no empty message, after an accepted change to a published command", function()
       start(PAY .. SHIP, "order:ship")
       rig:script(order(PAY .. PUBLISHED))
-      rig:reopen()
+      rig.host:reload { accept = true }
       pass "2h"
       assert.same({}, rig:query "SELECT id FROM OUTBOX")
       assert.matches("cannot be sent again", rig.app:ok("deadlines", "show", "order", "A"))

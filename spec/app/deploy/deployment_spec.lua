@@ -1,6 +1,6 @@
 -- Deployments that switch links or change files under a running host.
 -- Tags: #wide
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
@@ -69,18 +69,19 @@ describe("a deployed host", function()
     await.logged(host, "url has changed")
     await.logged(host, "the scripts are unchanged")
     assert.is_nil(app:read "b.db")
-    app:configure ""
+    app:configure 'app = { name = env "NAME" }'
     assert.equal(1, live_version "a.db")
   end)
 
   it("follows a release link, but keeps its database", function()
-    release(1)
+    local function stored_in(name) return ("database = 'sqlite:%s'"):format(app:file(name)) end
+    release(1, stored_in "moontide.db")
     started(await.start(app, "--config", "current/moontide.conf.lua", "run"))
-    release(2)
-    await.reloads(host, database "r1/moontide.db", 1)
-    await.replace_worker(host, database "r1/moontide.db", "TERM")
-    assert.equal(2, live_version "r1/moontide.db")
-    assert.is_nil(app:read "r2/moontide.db")
+    release(2, stored_in "other.db")
+    await.reloads(host, database(), 1)
+    await.replace_worker(host, database(), "TERM")
+    assert.equal(2, live_version())
+    assert.is_nil(app:read "other.db")
   end)
 
   it("is found by `moontide reload` through any path to the current release", function()
@@ -118,7 +119,7 @@ describe("a deployed host", function()
   it("watches scripts at an absolute path, and the target of a linked script", function()
     scripts("code", 1)
     shell "mkdir other && mv code/p.lua other && ln -s ../other/p.lua code"
-    app:configure(("scripts = %q"):format(app:file "code"))
+    app:configure(("scripts = %q, reload = { watch = true }"):format(app:file "code"))
     started(await.start(app, "run"))
     app:write("code/lib/shared.lua", LIBRARY:format(2))
     await.reloads(host, database(), 1)

@@ -8,6 +8,8 @@ local function note(ctx, what) ctx:execute("INSERT INTO seen VALUES (?)", what) 
 local function noted(e, ctx) note(ctx, e.key) end
 ]]
 
+local COMMON = 'm.aggregate "common" { commands = { go = function() end }, apply = { Other = function() end } }, '
+
 local function listener(name, fields)
   return ('m.listener %q { start = "beginning", on = { Paid = noted }, %s }'):format(name, fields or "")
 end
@@ -29,17 +31,25 @@ dialect.each(function(database)
   describe("an edit", function()
     local app
 
-    local function write(declarations) app:write("handlers/c.lua", PRELUDE .. "return { " .. declarations .. " }") end
+    -- The aggregate makes all versions one application.
+    local function write(declarations)
+      app:write("handlers/c.lua", PRELUDE .. "return { " .. COMMON .. declarations .. " }")
+    end
 
     local function run(declarations, code)
       write(declarations)
       return app:expect(code or 0, "run", "--until-idle").err
     end
 
+    local function refused(declarations)
+      write(declarations)
+      return app:fails(3, "deploy")
+    end
+
     local function append(event_type, payload)
       local events = {}
       for i = 1, 8 do
-        events[i] = { aggregate_id = "k" .. i, type = event_type, payload = (payload or '{"id":"K%d"}'):format(i) }
+        events[i] = { aggregate_id = "k" .. i, type = event_type, payload = (payload or '{"id":"L%d"}'):format(i) }
       end
       app:append(events)
     end
@@ -64,7 +74,7 @@ dialect.each(function(database)
       run(billing("b", 'renamed_from = "a",'))
       assert.same({ 16, 8 }, { app:count "seen", app:count "SAGA_DEADLINES WHERE saga_type = 'b'" })
       assert.matches("saga 'a' was renamed to 'b'", run(billing "a", 3))
-      assert.matches("continues the work of 'a'", app:fails(3, "unsubscribe", "b"))
+      assert.matches("saga 'b' is declared", app:fails(3, "unsubscribe", "b"))
       append "Sent"
       run(billing("a", 'renamed_from = "b",'))
       assert.same({ 24, 1 }, { app:count "seen", app:count "CONSUMERS" })
@@ -102,24 +112,22 @@ dialect.each(function(database)
       run(helped "e.key")
       append "Paid"
       fall_behind()
-      assert.matches("has a new key function", run(listener("d", 'renamed_from = "c", key = m.by "id"'), 3))
-      assert.matches("has a new key", run(helped "e.type":gsub('"c" {', '"d" { renamed_from = "c",'):sub(1), 3))
+      assert.matches("has a new key function", refused(listener("d", 'renamed_from = "c", key = m.by "id"')))
+      assert.matches("has a new key", refused(helped "e.type":gsub('"c" {', '"d" { renamed_from = "c",'):sub(1)))
       assert.equal("c", app.db:value "SELECT consumer_name FROM CONSUMERS")
     end)
 
     for remedy, case in pairs {
       renamed_from = { listener("d", 'renamed_from = "c"'), 16 },
-      ["a later start"] = { (listener "d":gsub("beginning", "now")), 8 },
-      ["resume --accept"] = { listener "d", 24 },
+      ["a later start"] = { (listener "d":gsub("beginning", "now")), 16 },
+      ["deploy --accept"] = { listener "d", 24 },
     } do
-      it("halts a likely rename until " .. remedy, function()
+      it("refuses a likely rename until " .. remedy, function()
         run(listener "c")
         append "Paid"
-        for _ = 1, 2 do run(listener "d", 1) end
+        assert.matches("set renamed_from", run(listener "d", 3))
         assert.equal(8, app:count "seen")
-        assert.matches("set renamed_from", app:moontide("status").out)
-        app:expect(3, "resume", "d")
-        if remedy == "resume --accept" then app:ok("resume", "d", "--accept") end
+        if remedy == "deploy --accept" then app:ok("deploy", "--accept") end
         run(case[1])
         assert.equal(case[2], app:count "seen")
       end)
@@ -127,7 +135,7 @@ dialect.each(function(database)
 
     it("names the new saga in the warning about its ids", function()
       run(billing "a")
-      local renamed = billing("b", 'renamed_from = "a",'):gsub('id = m.by "id"', 'id = m.by "n"')
+      local renamed = billing("b", 'renamed_from = "a",'):gsub('m.by "id"', "function(e) return e.payload.id end", 1)
       assert.matches("sagas list b`", run(renamed))
     end)
 
@@ -144,39 +152,14 @@ dialect.each(function(database)
       assert.matches("reads other sources", run(listener("c", 'source = "event-capture"')))
     end)
 
-    it("takes no other new listener for a rename", function()
-      local other = 'm.listener "x" { start = "beginning", on = { Sent = noted } }'
-      run(listener "c")
-      run(other)
-      run(other .. ", " .. listener "d")
-      assert.equal(16, app:count "seen")
-    end)
-
-    it("stops only a listener whose key's helper changed over uneven checkpoints", function()
-      local other = ', m.listener "x" { start = "beginning", on = { Sent = noted } }'
+    it("levels the partitions with the current release before a start changes a key's helper", function()
       run(helped "e.key")
       append "Paid"
       fall_behind()
-      append "Sent"
-      assert.matches("%-%-until%-idle` with the previous scripts", run(helped "e.payload.id" .. other, 3))
-      assert.equal(16, app:count "seen")
-      assert.matches("this start changes nothing", run(helped "e.key"))
-      local before = app:count "seen"
-      append "Paid"
-      run(helped "e.payload.id" .. other)
-      assert.equal(before + 8, app:count "seen")
-    end)
-
-    it("keeps the previous scripts of that listener from passing a type that the new ones add", function()
-      local later = helped "e.payload.id":gsub("Paid = noted", "Paid = noted, Sent = function(_, c) note(c, 's') end")
-      run(helped "e.key")
-      append "Paid"
-      fall_behind()
-      run(later, 3)
-      append "Sent"
-      assert.matches("only later scripts handle", run(helped "e.key"))
-      run(later)
-      assert.equal(8, app:count "seen WHERE what = 's'")
+      assert.matches("run %-%-until%-idle` catches up", refused(helped "e.payload.id"))
+      run(helped "e.payload.id")
+      assert.equal(16 - app:count "EVENT_STORE WHERE partition_key = 0" / 2, app:count "seen")
+      assert.equal("", app:ok "plan")
     end)
 
     it("takes a renamed parameter for no change of the key", function()
@@ -189,7 +172,7 @@ dialect.each(function(database)
       app:expect(3, "plan")
     end)
 
-    it("levels a halted saga with its previous scripts, so that its corrected id can start", function()
+    it("gives a halted saga its corrected id, although its partitions differ", function()
       local function saga(id)
         return ([[m.saga "c" { id = function(e) return %s end, starts = { "Paid" }, retry = { attempts = 1 },
           on = { Paid = function(s, _, ctx) note(ctx, s.id) end } }]]):format(id)
@@ -199,9 +182,6 @@ dialect.each(function(database)
       run(wrong, 1)
       app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no > 0"
       app.db:execute "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES WHERE partition_no > 0"
-      app:configure "partitions = 4, batch = 1"
-      run(right, 3)
-      run(wrong, 1)
       run(right)
       assert.equal(1, app:count "seen WHERE what = 'guest'")
     end)
@@ -218,7 +198,7 @@ dialect.each(function(database)
         app:moontide("run", "--until-idle")
         write(failing('m.by "id"', ""))
         app:moontide("run", "--until-idle")
-        assert.equal(8, app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE resolved_key LIKE 'K_'")
+        assert.equal(8, app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE resolved_key LIKE 'L_'")
         local reasons = app:moontide("dead-letters", "--json").out
         app:ok("dead-letters", "retry", "--consumer", "c")
         app:ok("run", "--until-idle")
@@ -242,19 +222,6 @@ dialect.each(function(database)
       assert.matches("has not applied position 9", result.err)
       app:ok("run", "--until-idle")
       assert.matches('"n":2', app:ok("read", "p", "k1", "--wait", "9", "--json"))
-    end)
-
-    it("tells older scripts that later ones apply an event", function()
-      local function shipping(apply)
-        return ([[m.aggregate "parcel" { commands = { ship = function() return m.event "Shipped" end },
-            apply = { Shipped = function() end, %s } }]]):format(apply)
-      end
-      run(shipping "Wrapped = function() end")
-      app:append { { aggregate_type = "parcel", aggregate_id = "p", type = "Wrapped" } }
-      write(shipping "")
-      assert.matches("the scripts that were deployed last have one", app:fails(1, "command", "parcel", "p", "ship"))
-      assert.matches("lost its apply function", run(shipping ""))
-      assert.not_matches("deployed last", app:fails(1, "command", "parcel", "p", "ship"))
     end)
   end)
 end)

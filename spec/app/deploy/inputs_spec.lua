@@ -1,4 +1,4 @@
--- A deployment warns if a projection's results depend on something that has changed outside its code.
+-- A projection has changed if its results depend on something that has changed outside its file.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -28,30 +28,35 @@ describe("a changed input of a projection", function()
 
   after_each(function() app:close() end)
 
-  local function warned()
-    local names = {}
-    for _, finding in ipairs(app:json "plan".changes) do
-      assert.equal("inputs", finding.change)
-      names[#names + 1] = finding.message:match "projection '(%a+)'"
+  local function findings()
+    local found = {}
+    for _, finding in ipairs(application.json.decode(app:moontide("--json", "plan").out).changes) do
+      if finding.change ~= "not-checked" then found[finding.name] = finding.change end
     end
-    return names
+    return found
   end
 
-  it("is reported for a setting that a handler reads, until it is deployed", function()
+  it("rebuilds it for a setting that a handler reads", function()
     app:configure "app = { rate = 1, other = 2 }"
-    assert.same({}, warned())
+    assert.same({}, findings())
     app:configure "app = { rate = 2, other = 2 }"
-    assert.same({ "scaled" }, warned())
-    assert.matches("run `moontide rebuild scaled`", app:expect(0, "run", "--until-idle").err, 1, true)
-    assert.same({}, warned())
+    assert.same({ scaled = "side-by-side" }, findings())
+    app:ok("run", "--until-idle")
+    assert.equal(2, app:json("read", "scaled", "A-1")[1].state.n)
+    assert.same({}, findings())
   end)
 
-  it("is reported for the columns or the map of a source", function()
+  it("rebuilds it for a member of a large table", function()
+    app:write("handlers/totals.lua", (TOTALS:gsub("large%[i%] = i", "large[i] = i + 1")))
+    assert.same({ scaled = "side-by-side" }, findings())
+  end)
+
+  it("needs a decision for the columns or the map of a source", function()
     app:write("handlers/shop.lua", SOURCE:format("ordered = true", "body2"))
-    assert.same({ "foreign" }, warned())
+    assert.same({ foreign = "declaration" }, findings())
     app:write("handlers/shop.lua", SOURCE:format("map = function() return false end", "body"))
-    assert.same({ "foreign" }, warned())
+    assert.same({ foreign = "declaration" }, findings())
     app:write("handlers/shop.lua", SOURCE:format('settle = "5s"', "body"))
-    assert.same({}, warned())
+    assert.same({}, findings())
   end)
 end)

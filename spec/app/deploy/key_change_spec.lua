@@ -46,7 +46,7 @@ dialect.servers(function(database)
       local new = app:start(on("new", "run", "--workers", "1"))
       append_until(function()
         assert.not_matches("could be skipped", new:err())
-        return old:err():find "from a later deployment" and new:err():find "running"
+        return app:count "MOONTIDE_RELEASES WHERE state = 'DEPLOYED'" == 2 and new:err():find "running"
       end)
     end
     local function leave_checkpoints_behind()
@@ -81,6 +81,7 @@ dialect.servers(function(database)
 
     it("notices an upcast step, and repeats no message", function()
       start_old "e.payload.old"
+      applies_each_once()
       write("new", "e.payload.old", UPCAST)
       assert.matches("key%-code", app:ok(on("new", "plan")))
       leave_checkpoints_behind()
@@ -88,7 +89,7 @@ dialect.servers(function(database)
       applies_each_once()
     end)
 
-    it("takes the consumer from a host with other settings", function()
+    it("notices a setting that the key reads", function()
       start_old "e.payload[m.config.field]"
       write("new", "e.payload[m.config.field]", "", "new")
       start_new()
@@ -103,7 +104,7 @@ dialect.servers(function(database)
       app:ok(on("new", "pause", "audit"))
       app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE mod(partition_no, 2) = 0"
       write("old", "e.payload.old", UPCAST)
-      assert.matches("is live", app:ok(on("old", "reload")))
+      app:ok(on("old", "reload"))
     end)
   end)
 end)

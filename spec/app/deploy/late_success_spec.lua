@@ -113,13 +113,12 @@ dialect.each(function(database)
         rig:query "SELECT saga_id, state FROM SAGA_STEPS WHERE round = 2")
     end)
 
-    it("raises no problem if it came before the upgrade from 0.6.0", function()
+    it("raises no problem if it came before the position that the migration has stored", function()
       start()
       deploy(order(SHIP))
       tell("O-1", "Reserved")
-      -- That release has neither searched nor recorded which replies are successes.
-      rig:query "DELETE FROM MOONTIDE_STATE WHERE kind = 'late-success' OR state_key LIKE 'successes of %'"
-      deploy(order(SHIP))
+      rig:query [[UPDATE MOONTIDE_STATE SET value = '{"position":0,"raises_after":8}' WHERE kind = 'late-success']]
+      pass "2m"
       assert.same({ "", 1 }, { problems(), logged() })
       tell("O-2", "Reserved")
       pass "2m"

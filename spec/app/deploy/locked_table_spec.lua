@@ -74,7 +74,7 @@ dialect.servers(function(database)
       outage.await(host, function() return host:err():find "running 2" end)
       app:write("handlers/a.lua", (SCRIPT:format "n":gsub('"orders" {', '"sales" { renamed_from = "orders",')))
       host:signal "HUP"
-      outage.await(host, function() return host:err():find "reload again later" end)
+      outage.await(host, function() return host:err():find "deploy again later" end)
       assert.is_true(sent(proxied, "RENAME TO %p?sales") > 1)
     end)
   end

@@ -1,4 +1,4 @@
--- The events that a consumer passes during a rollback: each is handled once, or is one dead letter.
+-- The events that a consumer passes without a handler: each is handled once, or is one dead letter.
 -- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
@@ -35,7 +35,7 @@ local OLD, NEW = 'listener "A"', 'listener "AB"'
 local LETTERS = "CONSUMER_UNDELIVERED_MESSAGES"
 
 dialect.each(function(database)
-  describe("the events that a rollback passes", function()
+  describe("the events that a consumer passes without a handler", function()
     local app
 
     local function write(declarations) app:write("handlers/c.lua", PRELUDE .. "return { " .. declarations .. " }") end
@@ -218,10 +218,12 @@ dialect.each(function(database)
       end)
     end
 
-    it("are listed by status until the handler returns", function()
+    it("are listed by status while the removal is recent", function()
       roll_back(OLD, NEW)
       assert.matches("has passed events of type 'B'.*9 and 24.*become dead letters", app:ok "status")
       assert.not_matches("the next start", app:ok "status")
+      app:configure 'partitions = 4, deploy = { keep_missed = "1ms" }'
+      assert.not_matches("passed events", app:ok "status")
       assert.equal(0, app:count(LETTERS))
     end)
 
@@ -232,19 +234,8 @@ dialect.each(function(database)
       append "B"
       run(OLD)
       assert.matches("may have passed events of type 'B'.*1001 and 1108", app:ok "status")
-      assert.matches("has passed events of type 'B'.*1101 and 1108", app:ok "plan")
-    end)
-
-    it("are recorded whatever deploy.keep_missed says, unlike those of a new release", function()
-      app:configure "partitions = 4, deploy = { keep_missed = 0 }"
-      run(NEW, OLD)
-      append "B"
-      run(OLD, 'listener "ABC"')
-      assert.equal(0, app:count(LETTERS))
-      run(OLD)
-      append "B"
-      run(OLD, 'listener "ABC"')
-      assert.equal(8, app:count(LETTERS))
+      write(NEW)
+      assert.matches("'B' again, and has passed.*1101 and 1108", app:ok "plan")
     end)
 
     it("do not hide the types that a new release drops", function()
@@ -320,7 +311,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("stay a warning if another listener takes only some aggregates #slow", function()
+    it("stay recorded if another listener takes only some aggregates #slow", function()
       roll_back(OLD, NEW)
       run 'listener "A", listener("B", { aggregates = { "other" } }, "y")'
       assert.equal(0, app:count(LETTERS))
@@ -421,22 +412,12 @@ dialect.each(function(database)
       assert_recovered(3)
     end)
 
-    it("stay a warning if 0.5.0 recorded them, until a seek", function()
-      roll_back(OLD, NEW)
-      app.db:execute "UPDATE MOONTIDE_STATE SET value = '8 9223372036854775807' WHERE kind = 'passed-type'"
-      append "B"
-      run(NEW)
-      assert.equal(0, app:count(LETTERS))
-      assert.matches("passed events of type 'B'.*9 and 24.*`moontide seek x 8`", app:ok "status")
-      seek "8"
-      assert.not_matches("passed events", app:ok "status")
-    end)
-
     it("are forgotten with their consumer #slow", function()
       roll_back(OLD, NEW)
-      run 'listener("C", {}, "y")'
+      write 'listener("C", {}, "y")'
+      app:ok("deploy", "--accept")
       app:ok("unsubscribe", "x")
-      assert.equal(0, app:count "MOONTIDE_STATE WHERE kind = 'passed-type'")
+      assert.equal(0, app:count "MOONTIDE_STATE WHERE kind = 'missed-range'")
     end)
   end)
 end)

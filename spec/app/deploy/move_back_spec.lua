@@ -179,15 +179,31 @@ dialect.each(function(database)
       t:assert_once()
     end)
 
-    it("makes dead letters where only the newer key function knows what was applied" .. SLOW, function()
+    it("computes the giver's partitions with the key function of the current release" .. SLOW, function()
       t:run 'on("x", "A B")'
       apply_without("y", "0, 1", 'on("x", "A"), on("y", "B", { key = by_type })', "B")
-      local applied = t:seen_by "y"
       t:append "B"
-      t:write 'on("x", "A B")'
-      assert.matches("leaves 8 dead letters", t.app:moontide("run", "--until-idle").err)
-      assert.same({ applied, 8, 8 }, { t.app:count "seen WHERE place <= 8", t:seen_by "x", letters() })
-      assert.matches("may have applied", t.app:ok("dead-letters", "--json"))
+      t:run 'on("x", "A B")'
+      t:assert_once()
+    end)
+
+    it("makes dead letters where only an earlier key function knows what was applied" .. SLOW, function()
+      t:run 'on("x", "A B")'
+      apply_without("y", "0, 1", 'on("x", "A"), on("y", "B", { key = by_type })', "B")
+      t:run 'on("x", "A")'
+      t:run 'on("x", "A B")'
+      assert.same({ 0, 8 }, { t:seen_by "x", letters() })
+      assert.matches("check for its effect", t.app:ok("dead-letters", "--json"))
+    end)
+
+    it("hands over from a halted listener whose partitions are apart", function()
+      t:run(BEFORE)
+      t:run 'on("x", "A"), on("y", "B C", { fails = "C", on_error = "halt" })'
+      t:append "B C B"
+      t.app:expect(1, "run", "--until-idle")
+      t:append "B"
+      t:run(BEFORE)
+      t:assert_once()
     end)
 
     it("makes dead letters of the backlog of a paused listener" .. SLOW, function()

@@ -26,20 +26,20 @@ dialect.each(function(database)
     end)
 
     for name, later in pairs { existing = 'on("y", "A B")', new = 'on("y", "A"), on("z", "B")' } do
-      it("gives no backlog of a paused and removed listener to another one: " .. name, function()
+      it("does not run the backlog of a paused and removed listener in another one: " .. name, function()
         t:run 'on("x", "B"), on("y", "A")'
         t.app:ok("pause", "x")
         t:apply('on("x", "B"), on("y", "A")', "B")
         t:apply(later, "B")
         assert.same({ 8, 8 }, { t.app:count "seen", t.app:count "seen WHERE place > 8" })
-        assert.equal(0, t.app:count "CONSUMER_UNDELIVERED_MESSAGES")
+        assert.equal(8, t.app:count "CONSUMER_UNDELIVERED_MESSAGES")
       end)
     end
 
-    it("still holds a new name that would repeat the work of a paused listener #slow", function()
+    it("still refuses a new name that would repeat the work of a paused listener #slow", function()
       t:apply('on("x", "B")', "B")
       t.app:ok("pause", "x")
-      assert.matches("would act again", t:run(REPLAYS, 1))
+      assert.matches("would act again", t:run(REPLAYS, 3))
     end)
 
     it("is no handler of all types that was removed earlier #slow", function()
@@ -83,41 +83,29 @@ dialect.each(function(database)
     end
 
     for remedy, case in pairs {
-      ["resume --accept"] = { 'on("x", "A"), ' .. REPLAYS, x = 16, y = 16 },
+      ["--accept"] = { 'on("x", "A"), ' .. REPLAYS, x = 16, y = 16 },
       ["its denial"] = { 'on("x", "A"), on("y", "B", { start = "beginning", renamed_from = false })', x = 16, y = 16 },
       ["the giver's denial"] = { 'on("x", "A", { renamed_from = false }), ' .. REPLAYS, x = 16, y = 16 },
       ["a later start"] = { 'on("x", "A"), on("y", "B")', x = 16, y = 8 },
-      ["a rollback"] = { 'on("x", "A B")', x = 24, y = 0 },
     } do
-      it("holds only the new consumer, until " .. remedy .. " #slow", function()
+      it("refuses a new consumer that would repeat events, until " .. remedy .. " #slow", function()
         t:apply('on("x", "A B")', "B")
         t:append "B A"
-        local log = t:run('on("x", "A"), ' .. REPLAYS, 1)
-        assert.matches("renamed_from = false", log)
-        assert.not_matches("moontide reload", log)
-        assert.same({ 16, 0 }, { t:seen_by "x", t:seen_by "y" })
-        if remedy == "resume --accept" then t.app:ok("resume", "y", "--accept") end
+        assert.matches("renamed_from = false", t:run('on("x", "A"), ' .. REPLAYS, 3))
+        assert.same({ 8, 0 }, { t:seen_by "x", t:seen_by "y" })
+        if remedy == "--accept" then t:accept(case[1]) end
         t:run(case[1])
         assert.same({ case.x, case.y }, { t:seen_by "x", t:seen_by "y" })
       end)
     end
 
-    for remedy, case in pairs {
-      ["resume --accept"] = { 'saga("x", "B", { start = "beginning" })', 24 },
-      ["its denial"] = { 'saga("x", "B", { start = "beginning", renamed_from = false })', 24 },
-      ["a later start"] = { 'saga("x", "B")', 16 },
-      ["a rollback"] = { 'on("x", "B")', 16 },
-    } do
-      it("holds only a new saga with the listener's name, until " .. remedy .. " #slow", function()
-        t:apply('on("x", "B"), on("w", "A")', "B")
-        t:append "B A"
-        for _ = 1, 2 do t:run('saga("x", "B", { start = "beginning" }), on("w", "A")', 1) end
-        assert.same({ 8, 8 }, { t:seen_by "x", t:seen_by "w" })
-        if remedy == "resume --accept" then t.app:ok("resume", "x", "--accept") end
-        t:run(case[1] .. ', on("w", "A")')
-        assert.equal(case[2], t:seen_by "x")
-      end)
-    end
+    it("comes from no consumer of another application", function()
+      t:apply('on("x", "B")', "B")
+      t.app:configure 'partitions = 4, application = "other"'
+      t.app:write("handlers/c.lua",
+        [[return require "moontide".listener "y" { start = "beginning", on = { B = type } }]])
+      assert.not_matches("takes", t.app:ok "plan")
+    end)
 
     describe("that took two deployments", function()
       local FIRST, SECOND = 'on("x", "B"), on("y", "C")', 'on("y", "C")'
@@ -138,59 +126,6 @@ dialect.each(function(database)
           end)
         end
       end
-
-      it("is missing after a gap, so the plan offers a seek", function()
-        t:apply(FIRST, "B")
-        t:apply(SECOND, "B")
-        t:apply('on("y", "B C")', "B")
-        for _, unrelated in ipairs { 'on("x", "B"), on("y", "B C")', 'on("x", "B", { renamed_from = false })' } do
-          t:write(unrelated)
-          assert.not_matches("may repeat", t.app:ok "plan")
-        end
-        t:write(FIRST)
-        assert.matches("past%-events.*`moontide seek x 24`.*renamed_from = false", t.app:ok "plan")
-        t.app:ok("pause", "x")
-        t.app:ok("seek", "x", "24")
-        t.app:ok("resume", "x")
-        t:append "B"
-        assert.not_matches("may repeat", t:run(FIRST))
-        assert.same({ 16, 8 }, { t:seen_by "x", t:seen_by "y" })
-      end)
-    end)
-
-    describe("lets a returning listener catch up", function()
-      before_each(function() t:apply('on("x", "B"), on("w", "B")', "B") end)
-
-      it("if the other one began after a gap", function()
-        t:apply("", "B")
-        t:apply('on("y", "B")', "B")
-        assert.matches("from position 9, so it may repeat effects of listener 'y'", t:run('on("x", "B")', 1))
-        t.app:ok("resume", "x", "--accept")
-        t:run 'on("x", "B")'
-        assert.equal(24, t:seen_by "x")
-      end)
-
-      it("if the other one has replayed #slow", function()
-        t:run(REPLAYS, 1)
-        t.app:ok("resume", "y", "--accept")
-        t:apply(REPLAYS, "B")
-        t:run('on("x", "B")', 1)
-        t.app:ok("resume", "x", "--accept")
-        t:run 'on("x", "B")'
-        assert.equal(16, t:seen_by "x")
-      end)
-
-      it("if a third one loses the type", function()
-        t:apply('on("y", "B"), on("w", "B")', "B")
-        assert.not_matches("takes", t:run 'on("x", "B"), on("y", "B")')
-        assert.equal(16, t:seen_by "x")
-      end)
-
-      it("with the aggregates that it did not hand over #slow", function()
-        t:apply('on("y", "B", { aggregates = { "order" } }), on("w", "B")', "B:invoice B B:invoice")
-        t:run 'on("x", "B"), on("w", "B")'
-        assert.same({ 24, 8 }, { t:seen_by "x", t:seen_by "y" })
-      end)
     end)
 
     it("gives a gained aggregate no event that a running host has passed", function()
@@ -199,7 +134,7 @@ dialect.each(function(database)
       local host = await.running(t.app, "run", "--workers", "1")
       t:append "B:invoice"
       await.state(host, "the invoices", function() return t:seen_by "y" == 8 end)
-      t:run 'on("x", "B"), on("y", "B")'
+      t:accept 'on("x", "B"), on("y", "B")'
       assert.equal(0, t:seen_by "x")
       assert.equal(0, t.app:count [[CONSUMER_CHECKPOINTS k JOIN CONSUMERS c ON c.id = k.consumer_id
         WHERE consumer_name = 'x' AND coalesce(position, 0) < 8]])

@@ -120,11 +120,11 @@ dialect.each(function(database)
     end)
 
     for name, releases in pairs { has = { WITH }, had = { WITHOUT .. ORDERS, WITH } } do
-      it(("only warns if a further consumer %s the handler #slow"):format(name), function()
+      it(("collects the dead letters of a further consumer that %s the handler #slow"):format(name), function()
         roll_back(WITHOUT .. ORDERS, WITH)
         t:apply(WITHOUT .. ORDERS .. INVOICES, EVENTS)
         for _, release in ipairs(releases) do t:run(release) end
-        assert.same({ 0, true }, { letters(), warns() })
+        assert_recovered(WITH, 24)
       end)
     end
   end)

@@ -1,4 +1,4 @@
--- An event type that leaves one consumer and enters another: each effect happens once, or the deployment stops.
+-- An event type that leaves one consumer and enters another: each effect happens once, whatever lags.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -11,6 +11,7 @@ local function saga(name, start)
   return m.saga(name) { id = function(e) return e.key end, start = start, starts = { "B" },
     on = { B = function(_, e, ctx) note(e, ctx) end } }
 end
+local common = m.projection "common" { on = { V = function() end } }
 local A, B, C, AB, BC = { A = note }, { B = note }, { C = note }, { A = note, B = note }, { B = note, C = note }
 ]]
 
@@ -21,7 +22,7 @@ dialect.each(function(database)
     local app
 
     local function run(declarations, code)
-      app:write("handlers/c.lua", PRELUDE .. "return { " .. declarations .. " }")
+      app:write("handlers/c.lua", PRELUDE .. "return { common, " .. declarations .. " }")
       return app:expect(code or 0, "run", "--until-idle").err
     end
 
@@ -69,28 +70,11 @@ dialect.each(function(database)
 
     it("names the former name of each, if a listener and a saga of that type are renamed together", function()
       apply('all("x", B), saga("s", "beginning")', "B")
-      local log = run('all("y", B), saga("t", "beginning")', 1)
-      assert.matches("listener 'y' takes [^\n]*renamed_from = %p+x%p", log)
-      assert.matches("saga 't' takes [^\n]*renamed_from = %p+s%p", log)
+      run('all("y", B), saga("t", "beginning")', 3)
+      local plan = app:expect(3, "plan").out
+      assert.matches("listener 'y' takes [^\n]*renamed_from = %p+x%p", plan)
+      assert.matches("saga 't' takes [^\n]*renamed_from = %p+s%p", plan)
     end)
-
-    if database.name == "sqlite" then
-      it("lets the deployed scripts catch up after a start that has only renamed another listener", function()
-        local before = BEFORE .. ', now("old", { D = note })'
-        local after = AFTER .. ', m.listener "new" { renamed_from = "old", start = "now", on = { D = note } }'
-        apply(before, "B", "D")
-        app.db:execute [[CREATE TRIGGER fault BEFORE INSERT ON MOONTIDE_STATE WHEN new.kind = 'release'
-          BEGIN SELECT RAISE(ABORT, 'no'); END]]
-        assert.matches("the deployment was interrupted", run(after, 1))
-        app.db:execute "DROP TRIGGER fault"
-        append "B"
-        assert.matches("was renamed to 'new'", run(before, 3))
-        assert_once()
-        apply(after, "B", "D")
-        assert_once()
-        assert.matches("use the newer scripts", run(before, 3))
-      end)
-    end
 
     it("goes back to a listener that was unsubscribed", function()
       apply('now("x", A), now("y", B)', "B")
@@ -101,12 +85,10 @@ dialect.each(function(database)
       assert_once()
     end)
 
-    it("goes back to a removed listener after its other types have caught up", function()
+    it("goes back to a removed listener, whose other types catch up", function()
       run(BEFORE)
       apply('now("y", BC)', "A", "B")
-      assert.matches("first declare it with only those types", run(BEFORE .. ', now("z", { D = note })', 3))
-      run(AFTER)
-      apply(BEFORE, "B")
+      apply(BEFORE .. ', now("z", { D = note })', "B")
       assert_once()
     end)
 
@@ -131,25 +113,23 @@ dialect.each(function(database)
     end)
 
     for _, paused in ipairs { "x", "y" } do
-      it("is refused until " .. paused .. " has caught up", function()
+      it("is applied once although " .. paused .. " lags", function()
         run(BEFORE)
         app:ok("pause", paused)
         apply(BEFORE, "C", "B", "C")
         app:ok("resume", paused)
-        assert.matches("would skip or repeat events", run(AFTER, 3))
-        run(BEFORE)
+        assert.matches("continues at its position", run(AFTER))
         apply(AFTER, "B")
         assert_once()
       end)
     end
 
-    it("is refused while it has undelivered messages", function()
+    it("takes its dead letters along", function()
       apply('now("x", { A = note, B = function() error(m.permanent "down") end }), now("y", C)', "A")
       append "B"
       app:moontide("run", "--until-idle")
-      assert.matches("undelivered messages without a handler", run(AFTER, 3))
-      app:ok("dead-letters", "retry", "--consumer", "x")
-      run(BEFORE)
+      run(AFTER)
+      assert.equal(8, app:json("dead-letters", "retry", "--consumer", "y").retried)
       run(AFTER)
       assert_once()
     end)
@@ -157,43 +137,35 @@ dialect.each(function(database)
     for name, later in pairs {
       listener = 'now("x", A), m.listener "y" { start = %q, on = B }', ["kind"] = 'saga("x", %q)',
     } do
-      it("waits if a new " .. name .. " would repeat it", function()
+      it("is refused if a new " .. name .. " would repeat it", function()
         apply('now("x", AB)', "B")
         append "B"
-        assert.matches('act again on the past events.*start = %p+now', run(later:format "beginning", 1))
+        assert.matches('act again on the past events.*start = %p+now', run(later:format "beginning", 3))
         run(later:format "now")
         assert_once()
       end)
     end
 
     for name, rest in pairs { consumer = 'now("y", C)', handler = 'now("x", A), now("y", C)' } do
-      it("halts a new listener that would repeat the work of an earlier " .. name, function()
+      it("refuses a new listener that would repeat the work of an earlier " .. name, function()
         apply(BEFORE, "B")
         run(rest)
-        for _ = 1, 2 do run(rest .. ', all("z", B)', 1) end
+        assert.matches("plan/likely%-rename", run(rest .. ', all("z", B)', 3))
         apply(rest .. ', now("z", B)', "B")
         assert_once()
       end)
     end
 
-    it("brings no events from the time without a handler", function()
+    it("brings the events from the time without a handler as dead letters", function()
       apply(BEFORE, "B")
       apply('now("x", A), now("y", C)', "B", "C")
       apply(AFTER, "B")
-      assert.equal(16, app:count "seen WHERE what = 'B'")
+      assert.same({ 16, 8 }, { app:count "seen WHERE what = 'B'", app:count "CONSUMER_UNDELIVERED_MESSAGES" })
     end)
 
-    it("halts a new name that would skip waiting events, until renamed_from is set", function()
-      apply('now("x", B)', "B")
-      append "B"
-      for _ = 1, 2 do run('now("y", B)', 1) end
-      run 'm.listener "y" { renamed_from = "x", start = "now", on = B }'
-      assert_once()
-    end)
-
-    it("halts a new name that would abandon sagas", function()
+    it("refuses a new name that would abandon sagas", function()
       apply('now("x", A), saga("s", "now")', "B")
-      assert.matches("sagas in progress.*renamed_from", run('now("x", A), saga("t", "now")', 1))
+      assert.matches("sagas in progress.*renamed_from", run('now("x", A), saga("t", "now")', 3))
     end)
 
     it("refuses renamed_from after the new name has started", function()

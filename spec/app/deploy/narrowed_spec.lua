@@ -1,6 +1,5 @@
 -- A rollback keeps a handler in its consumer, but with fewer aggregates.
 -- Tags: #wide
-local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local moves = require "spec.support.moves"
 
@@ -28,14 +27,14 @@ dialect.each(function(database)
       for _, release in ipairs { ... } do t:run(release) end
     end
 
-    local function assert_recovered(release, count, still_recorded)
+    local function assert_recovered(release, count, still_open)
       t:run(release)
       assert.equal(count, letters())
       if count > 0 then t.app:ok("dead-letters", "retry", "--consumer", "x") end
       t:run(release)
       t:assert_once()
-      assert.same({ still_recorded and { state_key = still_recorded } },
-        t.app.db:query "SELECT state_key FROM MOONTIDE_STATE WHERE kind IN ('passed-type', 'missed-events')")
+      assert.equal(still_open or 0,
+        t.app:count [[MOONTIDE_STATE WHERE kind = 'missed-range' AND value LIKE '%"open"%']])
     end
 
     for name, case in pairs {
@@ -57,7 +56,7 @@ dialect.each(function(database)
       local none = on("x", "B", "order")
       deploy(none, ONE, TWO, ALL)
       for _, release in ipairs { TWO, ONE, none, ONE } do t:apply(release, EVENTS) end
-      assert_recovered(ALL, 64, "B") -- its handler does not return
+      assert_recovered(ALL, 64, 1) -- the handler of B does not return
     end)
 
     it("keeps recording the aggregates that have not returned #slow", function()
@@ -78,42 +77,12 @@ dialect.each(function(database)
       assert_recovered(ALL, 16)
     end)
 
-    local function accept(release)
-      local host = await.running(t.app, "run", "--workers", "1")
-      t:write(release .. "--[[ edited ]]")
-      t.app:ok("reload", "--accept")
-      host:signal "TERM"
-      host:wait(60)
-    end
-
-    it("promises no dead letters if 0.5.0 has deployed the return #slow", function()
-      deploy(ONE, ALL)
-      t:apply(ONE, EVENTS)
-      t:write(ALL)
-      assert.matches("they become dead letters", t.app:moontide("plan").out)
-      -- That program neither reads nor changes the range.
-      t.app.db:execute "UPDATE MOONTIDE_STATE SET kind = 'hidden' WHERE kind = 'passed-type'"
-      t:run(ALL)
-      t.app.db:execute "UPDATE MOONTIDE_STATE SET kind = 'passed-type' WHERE kind = 'hidden'"
-      assert.matches("passed events of type 'A'.*`moontide seek x 8`", t.app:ok "status")
-      accept(ALL)
-      assert.not_matches("passed events", t.app:ok "status")
-    end)
-
     it("keeps the events through a deployment with --accept #slow", function()
       deploy(ONE, ALL)
       t:apply(ONE, EVENTS)
-      accept(ONE)
-      accept(ALL)
+      t:accept(ONE)
+      t:accept(ALL)
       assert_recovered(ALL, 16)
-    end)
-
-    it("differs from a new release with fewer aggregates, if deploy.keep_missed is 0 #slow", function()
-      t.app:configure "partitions = 4, deploy = { keep_missed = 0 }"
-      t:run(ALL)
-      t:apply(ONE, EVENTS)
-      t:run(TWO)
-      assert.same({ 0, 8 }, { letters(), t:seen_by "x" })
     end)
 
     it("makes no dead letters for a paused consumer #slow", function()
@@ -155,7 +124,7 @@ dialect.each(function(database)
       t:apply(OLD, "A:cart A:invoice")
       t:run(NEW)
       t.app:ok("resume", "x")
-      assert_recovered(NEW, 8)
+      assert_recovered(NEW, 0)
     end)
   end)
 end)

@@ -1,17 +1,17 @@
--- The record that other code has written a projection's rows, when a deployment is interrupted or overlaps another.
+-- The record that other code has written a projection's rows, when a deployment is interrupted or undone.
 -- Tags: #wide
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 
 local CONFIG = 'partitions = 2, reload = { watch = false }, poll = { max_interval = "20ms" }, '
-  .. 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
+  .. 'lease = { duration = "3s", heartbeat = "200ms", rebalance = "200ms" }'
 
 local SCRIPT = [[local m = require "moontide"
 return { m.listener "gate" { start = "now", on = { Never = function() end } },
   m.projection "p" { on = { Paid = function(state) state.by = "%s" end } } }]]
 
--- A start waits for this lock in its activation, before it locks the projection.
+-- A switch waits for this lock, before it locks the projection.
 local GATE = [[BEGIN; SELECT FROM CONSUMER_CHECKPOINTS
   WHERE consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = 'gate') FOR UPDATE;]]
 
@@ -71,47 +71,19 @@ dialect.only("postgres", function(database)
 
     after_each(function() app:close() end)
 
-    it("appears if a start of the original code was interrupted while the edited code ran", function()
-      local edited = await.ready(launch "edited")
-      await.frozen(edited, app.db) -- otherwise it could be the one that waits for the lock
-      interrupt "original"
-      assert.is_true(is_recorded()) -- once the host continues, it can write a lost record again
-      edited:signal_all "CONT"
-      apply_and_revert(edited)
+    it("appears if the edited code has applied an event", function()
+      apply_and_revert(await.ready(launch "edited"))
       assert.is_true(is_noted())
     end)
 
-    it("appears if the original code started in the middle of the edited code's start", function()
-      local held, edited = app.db:hold(GATE), launch "edited"
-      await.state(edited, "the start to wait", held.blocks)
-      assert.is_true(is_recorded())
-      local original = launch "original"
-      await.state(original, "the record's removal", function() return not is_recorded() end)
-      stop(original, "KILL")
-      held.release()
-      await.ready(edited)
-      -- A host compares the stored fingerprint again after a resume.
-      app:ok(on("edited", "pause", "p"))
-      app:ok(on("edited", "resume", "p"))
-      apply_and_revert(edited)
-      assert.is_true(is_noted())
-    end)
-
-    it("does not appear if the edited code's start was interrupted", function()
+    it("is not written before the switch, and a rollback without events removes it", function()
       interrupt "edited"
+      assert.is_false(is_recorded())
+      app:ok(on("edited", "deploy"))
       assert.is_true(is_recorded())
+      app:ok(on("original", "deploy"))
       append "B"
       run "original"
-      assert.equal("original", author "B")
-      assert.is_false(is_noted())
-    end)
-
-    it("does not appear if a host with the original code adopts the projection before any event", function()
-      local original = await.ready(launch "original")
-      stop(await.ready(launch "edited"))
-      await.logged(original, [[continuing with this host's code" consumer=p]])
-      append "B"
-      await_rows(original, 2)
       assert.equal("original", author "B")
       assert.is_false(is_noted())
     end)

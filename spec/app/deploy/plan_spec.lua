@@ -1,4 +1,4 @@
--- A start, a reload and `moontide plan` reach the same finding for each change, with the verdicts of the manual.
+-- A start, a reload, `deploy` and `plan` reach the same finding and verdict for each change.
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
@@ -9,6 +9,8 @@ local function count(s) s.n = s.n + 1 end
 local function totals(name, spec)
   spec.fields, spec.on = spec.fields or { n = m.types.integer() }, spec.on or { Paid = count }
   spec.initial = function() return { n = 0 } end
+  if spec.on_change == nil then spec.on_change = "continue" end
+  spec.on_change = spec.on_change or nil
   return m.projection(name)(spec)
 end
 local function copy(name) return m.projection(name) { on = { Paid = function(s, e) s.who = e.payload.who end } } end
@@ -16,6 +18,7 @@ local RETRACTS = { ["read-model.Changed"] = function() end, ["read-model.Retract
 local function step(name)
   return { name = name, to = "out", command = "Do", timeout = "1h", succeeds = name .. ".Done", compensate = false }
 end
+local function undone(s) s.compensate = { command = "Undo", succeeds = "Undone" } return s end
 ]]
 
 local function saga(fields) return 'm.saga "c" { id = m.by "who", starts = { "Paid" }, ' .. fields .. " }" end
@@ -131,13 +134,12 @@ end
 
 local HOOK = 'm.inbox %q { from = "http:", secret = "s" }'
 
-local KEYS, TRIAL = "keep their keys", "the trial of rebuilding 'c'"
+local TRIAL = "the trial of rebuilding 'c'"
 
--- The finding, the declarations before and after, and what happens in between. `unchecked` is what `plan` cannot know,
--- and `reload` the finding of a reload, which knows it.
+-- The finding, the declarations before and after, and what happens in between. `unchecked` is what `plan` cannot know.
 local CASES = {
   { "added", PLAIN, PLAIN .. ', totals("d", {})' },
-  { "removed", PLAIN .. ', totals("d", {})', PLAIN, says = "it does not run here" },
+  { "removed", PLAIN .. ', totals("d", {})', PLAIN, says = "it does not run" },
   { "renamed", PLAIN, 'totals("d", { renamed_from = "c" })' },
   { "code", PLAIN, 'totals("c", { revision = 2 })' },
   { "declaration", PLAIN, 'totals("c", { ' .. WIDER .. " })", says = "moontide rebuild c" },
@@ -146,39 +148,41 @@ local CASES = {
     status = "projection 'c' is paused" },
   { "rebuild", PLAIN, 'totals("c", { on_change = "rebuild", ' .. WIDER .. " })", unchecked = TRIAL },
   { "side-by-side", PLAIN, 'totals("c", { on_change = "side-by-side", ' .. WIDER .. " })", unchecked = TRIAL },
+  { "side-by-side", PLAIN, 'totals("c", { on_change = false, revision = 2 })', unchecked = TRIAL,
+    name = "the default" },
   { "cannot-rebuild", PLAIN .. ', totals("e", {})',
     'totals("d", { renamed_from = "c" }), totals("e", { on_change = "side-by-side", revision = 2 })', watch,
     unchecked = "rebuilding 'e'" },
   { "cannot-rename", PLAIN, 'totals("d", { renamed_from = "c", ' .. WIDER .. " })" },
   { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.integer() } })', code = 78,
-    status = "projection 'c' will be halted", unaccepted = { message = "projection 'c' would be halted" } },
+    status = "projection 'c' cannot continue", unaccepted = { message = "projection 'c' cannot continue" } },
   { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.text() } })', code = 78,
     name = "the note of status", status = "the next start will be refused",
-    unaccepted = { message = "projection 'c' would be halted" } },
+    unaccepted = { message = "projection 'c' cannot continue" } },
   { "old-rows", PLAIN, 'totals("d", { table = "c" })', code = 78 },
   { "unsubscribed", PLAIN .. ', totals("d", {})', PLAIN .. ', totals("d", { revision = 2 })',
     function(app) app:ok("unsubscribe", "d", "--force") end },
-  { "key", keyed 'function() return "a" end', keyed 'function() return "b" end', lag, unchecked = KEYS },
-  { "key-code", helped "a", helped "b", unchecked = KEYS },
-  { "uneven", helped "a", helped "b", behind, again = lag, unchecked = KEYS, reload = "key",
-    says = "with the previous scripts" },
+  { "key", keyed 'function() return "a" end', keyed 'function() return "b" end', lag },
+  { "key-code", helped "a", helped "b" },
+  { "key", helped "a", helped "b", lag, name = "a helper" },
   { "saga-ids", saga(WAITS:format "late"),
     (saga(WAITS:format "late"):gsub('m.by "who"', "function(e) return e.payload.who or e.key end")) },
   { "types", PLAIN, 'totals("c", { on = { Paid = count, Unused = count } })' },
   { "unhandled", heard "Paid = type, Late = type", heard "Paid = type", late, says = "no longer handles 'Late'" },
   { "moved", heard "Paid = type", heard "Late = type" .. ', m.listener "d" { start = "now", on = { Paid = type } }' },
-  { "cannot-move", heard "Paid = type, Late = type" .. ", " .. heard "Noted = type":gsub('"c"', '"d"'),
-    heard "Paid = type" .. ", " .. heard "Noted = type, Late = type":gsub('"c"', '"d"'), late },
+  { "cannot-move", saga "on = { Paid = function() end, Late = function() end }" .. ", "
+    .. heard "Noted = type":gsub('"c"', '"d"'),
+    (heard "Noted = type, Late = type":gsub('"c"', '"d"')) },
   { "likely-rename", heard "Paid = type", heard "Late = type" .. ", " .. heard "Paid = type":gsub('"c"', '"d"'),
-    name = "a moved handler", says = "so a start halts it" },
-  { "likely-rename", heard "Paid = type", (heard "Paid = type":gsub('"c"', '"d"')), says = "so a start halts it" },
+    name = "a moved handler" },
+  { "likely-rename", heard "Paid = type", (heard "Paid = type":gsub('"c"', '"d"')) },
   { "renamed", heard "Paid = type", (heard "Paid = type":gsub('"c" {', '"d" { renamed_from = "c",')),
     name = "a listener" },
   { "aggregate", applying("a", "Paid"), applying("a", "Settled"), says = "lost its apply function for 'Paid'" },
   { "aggregate", applying("a", "Paid"), applying("b", "Paid"), name = "another name", says = "'a' is no longer" },
-  { "retractions", undoing("a", "upper"), undoing("a", "lower"), name = "a helper of id", unchecked = KEYS },
+  { "retractions", undoing("a", "upper"), undoing("a", "lower"), name = "a helper of id" },
   { "retractions", undoing("a", "upper"), undoing("b", "upper"), name = "another source" },
-  { "step", OUT .. saga 'steps = { step "one", step "two" }', OUT .. saga 'steps = { step "two" }',
+  { "step", OUT .. saga 'steps = { undone(step "one"), step "two" }', OUT .. saga 'steps = { step "two" }',
     says = "is no longer declared" },
   { "stranded", OUT .. saga 'steps = { step "one" }', name = "a reply", says = "no longer accepts the reply",
     OUT .. saga 'steps = { (function(s) s.succeeds = "Finished" return s end)(step "one") }' },
@@ -235,25 +239,23 @@ local function read(path)
 end
 
 -- The changes that `status` reports in its own words.
-local STATUS = { declaration = "'c' will be halted", totals = "'c' will be halted", removed = "declare",
+local STATUS = { declaration = "'c' cannot continue", totals = "'c' cannot continue", removed = "declare",
   step = "is no longer declared", state = "`moontide plan` shows", association = "`moontide plan` shows" }
 
 local BLOCKS = { halt = true, accept = true, refuse = true }
-local MANUAL = {}
-local ENTRY = "\n### plan/([%w-]+)\n[^#]-Verdicts:%s+`(%l+)`%s+at%s+a%s+start,%s+`(%l+)`%s+at%s+a%s+reload"
-for change, start, reload in read "docs/reference/codes.md":gmatch(ENTRY) do
-  MANUAL[change] = { start = start, reload = reload }
+local VERDICTS = {}
+for change, verdict in read "host/app/deploy/plan/verdicts.h":gmatch 'X%([%u_]+, "([%w-]+)", (%u+)%)' do
+  VERDICTS[change] = verdict:lower()
 end
 
 describe("the manual's page of codes", function()
   it("has the verdicts of the code", function()
-    local code = {}
-    local header = read "host/app/deploy/plan/verdicts.h"
-    for change, start, reload in header:gmatch 'X%([%u_]+, "([%w-]+)", (%u+), (%u+)%)' do
-      code[change] = { start = start:lower(), reload = reload:lower() }
+    local manual = {}
+    for change, verdict in read "docs/reference/codes.md":gmatch "\n### plan/([%w-]+)\n[^#]-Verdict:%s+`(%l+)`" do
+      manual[change] = verdict
     end
-    assert.same(code, MANUAL)
-    assert.is_table(MANUAL.added)
+    assert.same(VERDICTS, manual)
+    assert.equal("allow", manual.added)
   end)
 
   it("has a case for each change of the scripts", function()
@@ -261,16 +263,18 @@ describe("the manual's page of codes", function()
     local covered = { routine = true, trigger = true, grants = true, ["optional-grants"] = true, spelling = true }
     covered["added-source"] = true -- spec/run/tenants_spec.lua has the databases for it
     covered["failing-commands"], covered["past-events"], covered["step-payload"] = true, true, true -- stranded_spec.lua
-    covered["kept-table"] = true -- rollback_work_spec.lua deploys three times
-    covered.repeats = true -- held_return_spec.lua deploys four times
+    covered["kept-table"], covered["abandoned-rebuild"] = true, true -- follow_spec.lua deploys three times
+    covered["late-return"] = true -- missed_spec.lua deploys three times
+    covered.unrelated, covered["shared-name"], covered["former-release"] = true, true, true -- lineage_spec.lua
     covered.inputs = true -- inputs_spec.lua changes a setting and another file
     covered["shared-table"] = true -- prefixes_spec.lua has two applications
+    covered.decimals = true -- spec/compat/decimal_columns_spec.lua has the tables of earlier releases
     covered.migration = true -- spec/store/migration/plan_spec.lua has the databases of earlier releases
     for _, case in ipairs(CASES) do
       covered[case[1]] = true
       if case.unchecked then covered["not-checked"] = true end
     end
-    for change in pairs(MANUAL) do assert.is_true(covered[change], change) end
+    for change in pairs(VERDICTS) do assert.is_true(covered[change], change) end
   end)
 end)
 
@@ -280,13 +284,17 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    local function write(declarations) app:write("handlers/c.lua", PRELUDE .. "return { " .. declarations .. " }") end
+    -- The aggregate makes all versions one application.
+    local function write(declarations)
+      app:write("handlers/c.lua", PRELUDE .. "return { " .. declarations .. " }")
+      app:write("handlers/common.lua", 'local m = require "moontide"\nreturn ' .. applying("common", "Other"))
+    end
 
     -- Everything that a deployment may change, without the records of running hosts.
     local function stored()
       return { app.db:tables(), app.db:value "SELECT * FROM CONSUMERS ORDER BY 1",
         app.db:value "SELECT * FROM MOONTIDE_STATE WHERE kind = 'manifest' ORDER BY 2, 3",
-        app.db:value "SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER' ORDER BY 1" }
+        app.db:value "SELECT count(*) FROM MOONTIDE_RELEASES" }
     end
 
     local function prepare(case)
@@ -302,13 +310,13 @@ dialect.each(function(database)
       if case[4] then case[4](app) end
     end
 
-    -- Checks the plan against the manual, and returns the finding and the set of all changes.
+    -- Checks the plan against the verdicts, and returns the finding and the set of all changes.
     local function plan(case)
       write(case[3])
       local before, result = stored(), app:moontide("plan", "--json")
       assert.same(before, stored())
       assert.not_equal("", result.out, result.err)
-      local verdicts, found, unchecked, changes = MANUAL[case[1]], nil, "", {}
+      local verdict, found, unchecked, changes = VERDICTS[case[1]], nil, "", {}
       for _, finding in ipairs(application.json.decode(result.out).changes) do
         changes[finding.change] = true
         if finding.change == case[1] then found = finding end
@@ -316,8 +324,8 @@ dialect.each(function(database)
       end
       assert.matches(case.unchecked or "^$", unchecked)
       assert.is_table(found, result.out)
-      assert.same(verdicts, { start = found.start, reload = found.reload })
-      assert.equal((BLOCKS[verdicts.start] or BLOCKS[verdicts.reload]) and 3 or 0, result.code, result.out)
+      assert.same({ verdict, verdict }, { found.start, found.reload })
+      assert.equal(BLOCKS[verdict] and 3 or 0, result.code, result.out)
       return found, changes
     end
 
@@ -326,9 +334,13 @@ dialect.each(function(database)
       local status = application.json.decode(app:moontide("status", "--json").out)
       local sentences = table.concat(status.problems, "\n") .. "\n" .. table.concat(status.notes, "\n")
       local function says(text) return sentences:find(text, 1, true) and true end
-      assert.equal(changes.declaration or changes.totals, says "will be halted", sentences)
+      assert.equal(changes.declaration or changes.totals, says "cannot continue", sentences)
       assert.equal(changes.rebuild or changes["side-by-side"], says "will be rebuilt", sentences)
-      assert.equal(found.start == "refuse" and not case.not_in_status or nil, says "will be refused", sentences)
+      if found.start == "refuse" and not case.not_in_status and not changes.totals then
+        assert.is_true(says "will be refused", sentences)
+      elseif not BLOCKS[found.start] then
+        assert.is_nil(says "will be refused", sentences)
+      end
       if found.start == "allow" or found.start == "rebuild" then
         assert.is_nil(says(found.message), sentences)
       elseif not case.not_in_status then
@@ -357,10 +369,18 @@ dialect.each(function(database)
         prepare(case)
         local found, changes = plan(case)
         check_status(case, found, changes)
-        if found.start == "refuse" then return check_refusal(case, found, "run", "--until-idle") end
+        if found.start == "accept" or found.start == "refuse" then
+          for _, words in ipairs { { "run", "--until-idle" }, { "deploy" } } do
+            check_refusal(case.unaccepted and {} or case, case.unaccepted or found, unpack(words))
+          end
+          if found.start == "refuse" then return check_refusal(case, found, "deploy", "--accept") end
+          app:ok("deploy", "--accept")
+          -- A restart decides nothing again, although an accepted change may stop a consumer.
+          assert.not_matches("%[plan/", app:moontide("run", "--until-idle").err)
+          return
+        end
         local result = app:moontide("run", "--until-idle")
         assert.equal(found.start == "halt", result.code ~= 0, result.err)
-        assert.equal(case.unchecked == KEYS, result.err:find "not checked" ~= nil, result.err)
         if found.start == "halt" or found.start == "warn" then
           assert.matches(case.says or found.message:gsub('".*', ""), result.err, 1, true)
         end
@@ -375,7 +395,6 @@ dialect.each(function(database)
         local host = await.running(app, "run", "--workers", "1")
         if case.again then case.again(app) end -- the start has undone it
         local found = plan(case)
-        if case.reload then return assert.matches("\n" .. case.reload .. " ", app:expect(3, "reload").out) end
         if case.unaccepted then -- the changed declaration is reported first
           check_refusal({}, case.unaccepted, "reload")
           assert.not_matches("--accept", app:expect(3, "plan").out, 1, true)
@@ -383,7 +402,7 @@ dialect.each(function(database)
           check_refusal(case, found, "reload")
         end
         if found.reload == "refuse" then return check_refusal(case, found, "reload", "--accept") end
-        if case[1] == "declaration" then assert.matches("reload --accept", found.message, 1, true) end
+        if case[1] == "declaration" then assert.matches("deploy --accept", found.message, 1, true) end
         local lines = checked_lines()
         local out = found.reload == "accept" and app:ok("reload", "--accept") or app:ok "reload"
         assert.equal(lines, out:match "^version [^\n]*\n(.*)")
@@ -398,7 +417,7 @@ dialect.each(function(database)
       prepare(CASES[1])
       assert.same({ changes = {}, deployable = true }, app:json "plan")
       write('totals("c", { ' .. WIDER .. " })")
-      assert.matches("^declaration %(start: halt, reload: accept%): handlers/c.lua:%d+: projection 'c' [^\n]*\n"
+      assert.matches("^declaration %(accept%): handlers/c.lua:%d+: projection 'c' [^\n]*\n"
         .. "one%-way %(allow%): [^\n]*\n$", app:expect(3, "plan").out)
     end)
 
@@ -466,27 +485,64 @@ dialect.each(function(database)
       end, 10)
     end)
 
-    it("refuses to accept a projection's new key while its partitions differ #wide", function()
+    it("refuses to accept a projection's new key while its partitions differ", function()
       local function by(key) return ('totals("c", { key = function() return %q end })'):format(key) end
       prepare { "key", by "a" }
       app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
-      write 'totals("d", {})'
-      await.running(app, "run", "--workers", "1")
       write(by "b")
       local refusal = "skipped or applied twice; run `moontide rebuild c`"
-      assert.matches(refusal, app:fails(3, "reload", "--accept"))
-      app:fails(1, "run", "--until-idle")
+      assert.matches(refusal, app:fails(3, "deploy", "--accept"))
       assert.matches(refusal, app:fails(3, "resume", "c", "--accept"))
     end)
 
-    it("applies no event twice after an unsubscribed source, a halt and a return", function()
+    it("keeps the rows of an accepted projection, and starts a new listener, without a host", function()
+      prepare(CASES[1])
+      write('totals("c", { source = { "event-store", "event-capture" }, ' .. WIDER .. [[ }),
+        m.listener "d" { start = "now", on = { Paid = function(_, ctx) ctx:emit("Seen", {}) end } }]])
+      app:ok("deploy", "--accept")
+      assert.same({ changes = {}, deployable = true }, app:json "plan")
+      app:append { { type = "Paid" } }
+      app:ok("run", "--until-idle")
+      assert.same({ 2, 1 }, { tonumber(app.db:value "SELECT sum(n) FROM c"), app:count "EVENT_CAPTURE_RECORDS" })
+    end)
+
+    it("writes no manifest at a restart", function()
+      prepare(CASES[1])
+      app.db:execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'manifest' AND state_key = 'inputs'"
+      local before = stored()
+      app:ok("run", "--until-idle")
+      assert.same(before, stored())
+    end)
+
+    it("needs no second --accept for a change that is in effect", function()
+      prepare { "deadline", saga(WAITS:format "late") }
+      write(saga(WAITS:format "other"))
+      app:ok("deploy", "--accept")
+      app:write("handlers/d.lua", PRELUDE .. "return " .. PLAIN:gsub('"c"', '"d"'))
+      app:ok "deploy"
+    end)
+
+    it("cancels no paid order if a start renames the reply that running sagas await", function()
+      local function paying(replies)
+        return OUT .. saga(('steps = { (function(s) s.succeeds = { %s } return s end)(step "pay") }'):format(replies))
+      end
+      prepare { "stranded", paying '"Charged"' }
+      app:append { { type = "Charged", payload = '{"who":"Ann"}' } }
+      write(paying '"Captured"')
+      assert.matches("no longer accepts the reply 'Charged'", app:fails(3, "run", "--until-idle"))
+      write(paying '"Captured", "Charged"')
+      app:ok("run", "--until-idle")
+      assert.equal(1, app:count "SAGA_STEPS WHERE state = 'SUCCEEDED'")
+    end)
+
+    it("applies no event twice after an unsubscribed source, a refusal and a return", function()
       local function both(on) return ('totals("c", { source = { "event-store", "event-capture" }, %s })'):format(on) end
       prepare { "unsubscribed", both "" }
       app:ok("emit", { stdin = '{"key":"A-1","type":"Paid","payload":{}}\n' })
       app:ok("run", "--until-idle")
       app:ok("unsubscribe", "c", "--source", "event-capture", "--force")
       write(both(WIDER))
-      app:fails(1, "run", "--until-idle")
+      app:fails(3, "run", "--until-idle")
       assert.matches("was unsubscribed from event%-capture", app:fails(3, "resume", "c", "--accept"))
       write(both "")
       app:ok("run", "--until-idle")
@@ -508,7 +564,7 @@ dialect.each(function(database)
     it("refuses to accept another source for totals with retractions", function()
       prepare { "totals", summing "a" }
       write(summing "b")
-      app:fails(1, "run", "--until-idle")
+      app:fails(3, "run", "--until-idle")
       assert.matches("could apply every row twice", app:fails(3, "resume", "c", "--accept"))
     end)
   end)

@@ -57,11 +57,5 @@ dialect.each(function(database)
         assert.matches("route 'feed' will act again [^\n]* 'balances' %a+, through projection 'a_third'", plan)
       end)
     end
-
-    it("are named by `rebuild`", function()
-      start "revision = 1"
-      assert.same({ "alerts", "dunning", "feed" },
-        names(rig.app:expect(0, "rebuild", "balances").err, "moontide pause ([%w_]+)"))
-    end)
   end)
 end)

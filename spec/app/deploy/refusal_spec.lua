@@ -59,7 +59,7 @@ dialect.each(function(database)
   local function unchanged(action)
     local function stored()
       return { app.db:tables(), app.db:value "SELECT sum(n) FROM notes",
-        app.db:value "SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER' ORDER BY 1" }
+        app.db:value "SELECT count(*) FROM MOONTIDE_RELEASES" }
     end
     local before = stored()
     action()
@@ -82,7 +82,7 @@ dialect.each(function(database)
       start(listener "a")
       write(listener "a" .. ', m.projection "d" { on = { Paid = function() end } }' .. BROKEN, STRICTER)
       refused(78, "reload")
-      refused(78, "run", "--until-idle")
+      refused(78, "deploy")
       pay "2"
     end)
 
@@ -90,7 +90,7 @@ dialect.each(function(database)
       start(projection "notes")
       write(projection "missing", STRICTER)
       refused(3, "reload")
-      refused(3, "run", "--until-idle")
+      refused(3, "deploy")
       refused(1, "rebuild", "c")
       pay "2"
     end)
@@ -100,7 +100,7 @@ dialect.each(function(database)
       local sql = NOTES .. "SELECT 1 FROM typed_due;"
       write(listener "a" .. TYPED .. BROKEN, sql)
       refused(78, "reload")
-      refused(78, "run", "--until-idle")
+      refused(78, "deploy")
       write(listener "a" .. TYPED, sql)
       app:ok "reload"
     end)
@@ -114,7 +114,7 @@ dialect.each(function(database)
       unchanged(function() assert.not_equal(0, app:moontide("reload").code) end)
       pay "2"
       write(before, NOTES)
-      app:ok("run", "--until-idle")
+      app:ok "deploy"
       await.value(host, app.db, "SELECT p.n + q.n FROM p, q", "4")
     end)
 
@@ -154,14 +154,6 @@ dialect.each(function(database)
     assert.equal("3", app.db:value "SELECT n FROM copied")
   end)
 
-  it("stops a consumer with a new key before the first write, so that it cannot be refused later", function()
-    start(listener "a")
-    write(listener "b", NOTES .. copy("owners", "SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER'"))
-    app:ok "reload"
-    assert.matches("!$", app.db:value "SELECT version FROM owners")
-    pay "2"
-  end)
-
   it("is told by the plan that a SQL projection's table lacks a column for its rebuild", function()
     start(projection "notes")
     write(projection "notes", "CREATE TABLE IF NOT EXISTS notes (n INT, missing INT);")
@@ -170,15 +162,15 @@ dialect.each(function(database)
   end)
 
   if database.name == "sqlite" then
-    it("keeps the previous scripts after an interruption, and completes it at the next start", function()
+    it("keeps the previous scripts after an interruption, and completes it at the next deployment", function()
       start(listener "a")
       app.db:execute "CREATE TRIGGER fault BEFORE INSERT ON MOONTIDE_STATE BEGIN SELECT RAISE(ABORT, 'no'); END"
       write(listener "a" .. counter "p", NOTES)
       assert.matches("the deployment was interrupted", app:moontide("reload").err)
       pay "2"
       app.db:execute "DROP TRIGGER fault"
-      app:ok("run", "--until-idle")
-      assert.equal("2", app.db:value "SELECT n FROM p")
+      app:ok "deploy"
+      await.value(host, app.db, "SELECT n FROM p", "2")
     end)
   end
 
@@ -187,7 +179,7 @@ dialect.each(function(database)
       start(listener "a" .. counter "p")
       write(listener "a" .. counter("r", "p"), STRICTER)
       local reader = app.db:hold "BEGIN; SELECT * FROM p;"
-      unchanged(function() assert.matches("reload again later", app:expect(3, "reload").err) end)
+      unchanged(function() assert.matches("deploy again later", app:expect(3, "reload").err) end)
       reader.commit()
     end)
   end
@@ -201,21 +193,5 @@ dialect.each(function(database)
     app:ok "reload"
     await.value(host, app.db, "SELECT count(*) FROM moods", "1")
     assert.not_matches("cache lookup", host:err())
-  end)
-
-  it("registers one projection if its former and its new name first start together", function()
-    app:append { { type = "Paid" } }
-    app.db:execute(NOTES .. [[CREATE TABLE gate (); CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql
-      AS 'BEGIN PERFORM FROM gate; RETURN NULL; END'; CREATE CONSTRAINT TRIGGER wait AFTER INSERT ON consumers
-      INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION wait()]])
-    local gate, hosts = app.db:hold "BEGIN; LOCK TABLE gate;", {}
-    for i, head in ipairs { '"c" {', '"d" { renamed_from = "c",' } do
-      write(("m.sql_projection %s %s }"):format(head, ON), "")
-      hosts[i] = app:start("run", "--until-idle")
-      await.state(hosts[i], "its registration", function() return app:count "pg_locks WHERE NOT granted" >= i end)
-    end
-    gate.commit()
-    for _, one in ipairs(hosts) do one:wait() end
-    assert.same({ 1, 1 }, { app:count "consumers", app:count "notes" })
   end)
 end)

@@ -1,4 +1,4 @@
--- A handler that an ordinary deployment removes: its events become dead letters if it returns in time.
+-- A handler that a deployment removes: its events become dead letters when it returns.
 -- Tags: #wide
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
@@ -45,7 +45,7 @@ dialect.each(function(database)
         remove(case[1], case[2])
         local text = plan(case[3])
         assert.matches("unhandled %(warn%)[^\n]*'B' again, and has passed[^\n]* 9 and 24 [^\n]*dead letters", text)
-        assert.equal(name == "a saga", text:find "deadlines will not wait" ~= nil)
+        assert.equal(name == "a saga", text:find "hold back the deadlines" ~= nil)
         recover(case[3], 8)
         assert.not_matches("passed", plan(case[3]))
       end)
@@ -58,11 +58,10 @@ dialect.each(function(database)
       recover(BOTH, 8)
     end)
 
-    it("causes no warning and no note while it is absent", function()
+    it("causes no warning while it is absent", function()
       t:run(BOTH)
       assert.not_matches("warn", plan(ONE))
       t:apply(ONE, "B")
-      assert.not_matches("'B'", t.app:ok "status")
       assert.not_matches("warn", plan 'on("x", "A C")')
     end)
 
@@ -100,18 +99,18 @@ dialect.each(function(database)
       assert.equal(0, t.app:exec("sh", "-c", '"$0" ' .. command, folder.program).code)
       t:apply(back, "B:invoice")
       assert.equal(0, letters())
-      assert.matches("further aggregates of 'B' again", plan(all))
+      assert.matches("handles 'B' again.*%-%-aggregate invoice", plan(all))
       t:run(all)
       assert.equal(16, letters())
     end)
 
-    it("gets the exact gap back from a listener whose partitions were apart", function()
-      local idle = ', on("y", "C")'
+    it("leaves the exact gap to a listener whose partitions are apart", function()
+      local idle, other = ', on("y", "C")', ONE .. ', on("y", "B C")'
       t:run(BOTH .. idle)
       t:apply(ONE .. idle, "B B")
       t.app.db:execute [[UPDATE CONSUMER_CHECKPOINTS SET position = 4 WHERE partition_no < 2
         AND consumer_id IN (SELECT id FROM CONSUMERS WHERE consumer_name = 'y')]]
-      t:apply(ONE .. ', on("y", "B C")', "B")
+      t:apply(other, "B")
       assert.is_true(t:seen_by "y" > 8)
       recover(BOTH .. idle, 24 - t:seen_by "y")
     end)
@@ -131,15 +130,15 @@ dialect.each(function(database)
 
     local ANY, ORDERS = 'on("x", "*")', 'on("x", "*", { aggregates = { "order" } })'
 
-    -- Positions 1 to 8 are the discarded events. `later` counts the letters of such events after the command.
+    -- Positions 1 to 8 are the discarded events.
     for name, case in pairs {
-      ['"*" that has lost aggregates'] = { ANY, ORDERS, later = 8 },
-      ['"*" that a rollback has narrowed #slow'] = { ORDERS, ANY, ORDERS, later = 0 },
-      ['an absent "*" #slow'] = { ANY, ONE, later = 8 },
-      ["an absent handler #slow"] = { 'on("x", "A B C")', ONE, later = 8 },
-      ["a handler that a rollback has removed #slow"] = { ONE, 'on("x", "A B C")', ONE, later = 0 },
+      ['"*" that has lost aggregates'] = { ANY, ORDERS },
+      ['"*" that a rollback has narrowed #slow'] = { ORDERS, ANY, ORDERS },
+      ['an absent "*" #slow'] = { ANY, ONE },
+      ["an absent handler #slow"] = { 'on("x", "A B C")', ONE },
+      ["a handler that a rollback has removed"] = { ONE, 'on("x", "A B C")', ONE },
     } do
-      it("loses only the named type and aggregate of " .. name, function()
+      it("loses only the named type and aggregate so far, of " .. name, function()
         for _, release in ipairs(case) do t:run(release) end
         t:apply(case[#case], "B:invoice B:cart C:invoice")
         local command = { "discard-missed", "x", "--type", "B", "--aggregate", "invoice" }
@@ -147,7 +146,7 @@ dialect.each(function(database)
         assert.is_false(t.app:json(unpack(command)).changed)
         t:apply(case[#case], "B:invoice B:cart")
         t:run(case[#case - 1])
-        assert.same({ 24 + case.later, 0 }, { letters(), t.app:count(LETTERS .. " WHERE message_position <= 8") })
+        assert.same({ 32, 0 }, { letters(), t.app:count(LETTERS .. " WHERE message_position <= 8") })
       end)
     end
 
@@ -160,18 +159,6 @@ dialect.each(function(database)
       t.app:ok("resume", "x")
       t:run(ANY)
       assert.same({ 16, 0 }, { letters(), t.app:count(LETTERS .. " WHERE message_position <= 8") })
-    end)
-
-    it("refuses to discard a part of a warning, which has no aggregates #slow", function()
-      t:run(ONE)
-      remove()
-      -- Version 0.5.0 stores no edges.
-      t.app.db:execute "UPDATE MOONTIDE_STATE SET value = '8 24' WHERE kind = 'passed-type'"
-      local refused = t.app:expect(3, "discard-missed", "x", "--type", "B", "--aggregate", "order")
-      assert.matches("cannot be discarded in parts; omit %-%-aggregate", refused.err)
-      assert.matches("passed events of type 'B'", t.app:ok "status")
-      t.app:ok("discard-missed", "x", "--type", "B")
-      assert.not_matches("passed events", t.app:ok "status")
     end)
 
     it("keeps its record through discard-missed with an empty name #slow", function()
@@ -205,22 +192,41 @@ dialect.each(function(database)
       assert.equal(0, letters())
     end)
 
-    for name, keep in pairs { ["records nothing"] = "0", ["has passed"] = '"1ms"' } do
-      it("gets no dead letters if deploy.keep_missed " .. name, function()
-        t.app:configure(("partitions = 4, deploy = { keep_missed = %s }"):format(keep))
+    describe("that returns after deploy.keep_missed", function()
+      before_each(function()
+        t.app:configure 'partitions = 4, deploy = { keep_missed = "1h" }'
         remove()
-        assert.equal(keep ~= "0", t.app:count "MOONTIDE_STATE WHERE kind = 'passed-type'" > 0)
-        assert.not_matches("again", plan(BOTH))
-        t:run(BOTH)
-        assert.same({ 0, 0 }, { letters(), t.app:count "MOONTIDE_STATE WHERE kind = 'passed-type'" })
+        t:age()
+        t:write(BOTH)
+        assert.matches("late%-return %(accept%)[^\n]* 9 and 24 [^\n]*discard%-missed x", t.app:expect(3, "plan").out)
+        assert.matches("plan/late%-return", t:run(BOTH, 3))
       end)
-    end
+
+      it("gets its dead letters with --accept", function()
+        t:accept(BOTH)
+        recover(BOTH, 8)
+      end)
+
+      it("gets only the later ones after discard-missed", function()
+        t.app:ok("discard-missed", "x")
+        t:apply(ONE, "B")
+        t:run(BOTH)
+        assert.same({ 8, 0 }, { letters(), t.app:count(LETTERS .. " WHERE message_position <= 24") })
+      end)
+    end)
+
+    it("needs no choice after deploy.keep_missed if it has missed nothing", function()
+      t.app:configure "partitions = 4, deploy = { keep_missed = 0 }"
+      t:apply(BOTH, "B")
+      t:apply(ONE, "A")
+      recover(BOTH, 0)
+    end)
 
     it("keeps its dead letters if they are retried while it is absent again, and halts nothing", function()
       remove()
       t:run(BOTH)
       t:append "B"
-      assert.matches("some are waiting; they become dead letters if the handler returns", plan 'on("x", "A C")')
+      assert.matches("some are waiting; they become dead letters when the handler returns", plan 'on("x", "A C")')
       t:run 'on("x", "A C")'
       t.app:ok("dead-letters", "retry", "--consumer", "x")
       t:run 'on("x", "A C")'
@@ -231,18 +237,29 @@ dialect.each(function(database)
     describe("whose type another listener gains later", function()
       local OTHER = ONE .. ', on("y", "B")'
 
-      before_each(function()
-        remove()
-        assert.matches("'y' does not get the events of type 'B'[^\n]* between positions 9 and 24", plan(OTHER))
+      before_each(function() remove() end)
+
+      it("leaves dead letters in that listener, which move back with the type", function()
+        assert.matches("'y' takes 'B' from listener 'x', and has passed[^\n]* 9 and 24", plan(OTHER))
         t:apply(OTHER, "B")
-        assert.equal(0, letters())
+        assert.equal(8, letters())
+        recover(BOTH, 8)
       end)
 
-      it("gets only the gap when the type moves back", function() recover(BOTH, 8) end)
+      it("leaves the gap for its own return after deploy.keep_missed", function()
+        t:age()
+        assert.matches("does not get the events between positions 9 and 24", plan(OTHER))
+        t:apply(OTHER, "B")
+        assert.equal(0, letters())
+        assert.matches("plan/late%-return", t:run(BOTH, 3))
+        t:accept(BOTH)
+        recover(BOTH, 8)
+      end)
 
-      it("gets all events if the other one keeps the type #slow", function()
+      it("gets the later events if the other one keeps the type #slow", function()
+        t:apply(OTHER, "B")
         t:run(BOTH .. ', on("y", "B")')
-        assert.equal(16, letters())
+        assert.equal(16, t.app:count(LETTERS .. " u JOIN CONSUMERS c ON c.id = u.consumer_id AND consumer_name = 'x'"))
       end)
     end)
 

@@ -1,4 +1,4 @@
--- Deadlines, jobs and side-by-side tables that only the newer scripts can serve after a rollback.
+-- Deadlines and side-by-side tables that only the newer scripts can serve after a rollback.
 -- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
@@ -55,7 +55,7 @@ dialect.each(function(database)
     it("keeps deadlines and request timeouts until their handler returns", function()
       start_sagas()
       write(OLD)
-      assert.matches("deadline %(.*4 waiting deadlines called 'a_b'.*wait until", app:expect(3, "plan").out)
+      assert.matches("unhandled %(warn%).*4 waiting deadlines called 'a_b'.*wait until", app:ok "plan")
       for _, release in ipairs { OLD, EDITED } do
         make_due()
         run(release)
@@ -72,44 +72,29 @@ dialect.each(function(database)
 
     if database.name ~= "sqlite" then return end
 
-    it("does not keep the deadlines of a handler that a later release removes", function()
+    it("differs from a new release only in needing no --accept", function()
       start_sagas()
-      run(OLD, NEW)
+      write(EDITED)
+      assert.matches("deadline %(accept%).*no longer a handler", app:expect(3, "plan").out)
+      app:ok("deploy", "--accept")
       make_due()
-      assert.matches("no longer a handler", run(EDITED))
-      assert.equal(4, app:count "SAGA_DEADLINES WHERE status = 'DEAD_LETTER'")
+      run(EDITED)
+      assert.equal(4, app:count(WAITING))
     end)
 
-    it("warns of a deferred listener that gets no more jobs", function()
-      local listener = ', m.listener %q { delivery = "deferred", on = { Due = function() end } }'
-      local typed = 'm.event_type "Due" { store = "typed", recorded = true, fields = { n = m.types.integer() } }'
-      local warning = "deferred listener 'added' gets no jobs for events of type 'Due'"
-      for _, old in ipairs { typed, typed .. listener:format "kept" } do
-        assert.not_matches("gets no jobs", run(old, old .. listener:format "added"))
-        write(old)
-        assert.matches(warning, app:ok "plan")
-        assert.not_matches("'kept'", app:ok "plan")
-        assert.matches(warning, run(old))
-        assert.not_matches("gets no jobs", app:ok "plan")
-      end
-    end)
-
-    it("of a side-by-side rebuild fails the plan until an operator switches back #slow", function()
+    it("of a side-by-side rebuild returns to the kept table #slow", function()
       local form = [[m.projection "p" { on_change = "side-by-side", fields = { n = m.types.integer(), %s },
         on = { A = function(state) state.n = (state.n or 0) + 1 end } }]]
       local old, new = form:format "", form:format "extra = m.types.integer { optional = true }"
       app:append { { type = "A" } }
       run(old)
-      write(new)
-      assert.matches("one%-way %(allow%).*rebuild p %-%-rollback", app:ok "plan")
       run(new)
       for i, release in ipairs { old, new } do
         write(release)
-        assert.matches("kept%-table %(start: halt, reload: warn%).*rebuild p %-%-rollback", app:expect(3, "plan").out)
+        assert.matches("kept%-table %(rebuild%)", app:ok "plan")
         app:append { { type = "A" } }
         local host = await.running(app, "run")
-        app:ok("rebuild", "p", "--rollback")
-        assert.not_matches("one%-way", app:ok "plan")
+        app:ok "deploy"
         await.value(host, app.db, "SELECT n FROM p", tostring(i + 1))
         host:stop()
         run(release)

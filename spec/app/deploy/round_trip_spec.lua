@@ -7,11 +7,11 @@ local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
--- A rollback takes effect one lease after the newer hosts have gone.
+
 local CONFIG = 'partitions = 4, workers = 1, reload = { watch = false }, outbox = { relay = false }, '
   .. 'retry = { attempts = 10 }, lease = { duration = "3s", heartbeat = "200ms", rebalance = "200ms" }'
 
-local ROLLBACKS = "MOONTIDE_STATE WHERE kind = 'rollback' AND state_key = ''"
+local DEPLOYMENTS = "MOONTIDE_RELEASES WHERE state = 'DEPLOYED'"
 
 -- An order is paid 10 rounds after it was placed, so that sagas are active across each restart.
 local TRAFFIC = [[
@@ -112,15 +112,15 @@ dialect.each(function(database)
         app:write(release .. "/handlers/unchanged.lua", UNCHANGED)
         app:write(release .. "/moontide.conf.lua", app:read "moontide.conf.lua")
       end
-      for _, release in ipairs { 1, 2, 1, 2 } do
+      for count, release in ipairs { 1, 2, 1, 2 } do
         for _ = 1, 2 do
           start(release)
           traffic = traffic or app:launch("sh", "-c", TRAFFIC, folder.program)
           deployed_at = deployed_at or release == 2 and position()
           if #started > 2 then stop(started[#started - 2]) end
         end
-        -- Older hosts can run a consumer before they have deployed their scripts.
-        if release == 1 and deployed_at then wait("the rollback", function() return app:count(ROLLBACKS) > 0 end) end
+        -- A host deploys earlier files only after the others have gone.
+        wait("deployment " .. count, function() return app:count(DEPLOYMENTS) >= count end)
         local after = position()
         wait("release " .. release .. " to be in effect", function() return is_in_effect(release, after) end)
       end

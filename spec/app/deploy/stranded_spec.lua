@@ -1,7 +1,7 @@
 -- Edits and rollbacks that leave stored data without the code that reads it.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local function step(name, rest)
   return ([[{ name = "$", to = "out", command = "$", timeout = "1h", succeeds = "$.Done", fails = "$.Failed",
@@ -74,6 +74,12 @@ dialect.each(function(database)
       rig:reload()
     end
 
+    local function accept(declarations)
+      write(declarations)
+      rig.host:reload { accept = true }
+      rig:run()
+    end
+
     local function refused(pattern, declarations) assert.error_matches(function() reload(declarations) end, pattern) end
 
     local function problems() return table.concat(rig.app:json "status".problems, "\n") end
@@ -86,7 +92,7 @@ dialect.each(function(database)
       it("is not needed once it is finished and has nothing to undo", function()
         start(saga(GREET .. PAY))
         tell("O-1", "Placed")
-        assert.matches("would stall", plan(3, "step", saga(PAY))) -- only a rollback keeps the reply
+        assert.matches("awaits the step 'greet'", plan(3, "stranded", saga(PAY)))
         tell("O-1", "greet.Done")
         reload(saga(PAY))
         tell("O-1", "pay.Done")
@@ -94,13 +100,13 @@ dialect.each(function(database)
         assert.same({ nil, "pay", "" }, { awaits "O-1", awaits "O-2", problems() })
       end)
 
-      it("holds only the sagas that await it after a rollback, and lets none of them time out", function()
+      it("holds only the sagas that await it after a rollback, and lets none with a reply time out", function()
         start(saga(PAY))
         assert.matches("gains the step 'greet'", plan(0, "one-way", saga(GREET .. PAY)))
         start(saga(GREET .. PAY))
         assert.equal("", plan(0, "stranded", saga(PAY)))
         for _, id in ipairs { "O-1", "O-2", "O-3" } do tell(id, "Placed") end
-        assert.matches("3 sagas await the step 'greet'", plan(3, "stranded", saga(PAY)))
+        assert.matches("3 sagas await the step 'greet'", plan(0, "unhandled", saga(PAY)))
         start(saga(PAY))
         tell("O-1", "greet.Done")
         rig.host:advance "2h"
@@ -112,10 +118,8 @@ dialect.each(function(database)
         start(saga(GREET .. PAY))
         rig.host:advance "3h"
         rig:run()
-        assert.same({ "greet", "greet" }, { awaits "O-1", awaits "O-2" })
+        assert.same({ "greet", nil }, { awaits "O-1", awaits "O-2" })
         rig.host:retry { consumer = "order" }
-        rig:run()
-        rig.host:call("deadlines.retry", { type = "order" })
         rig:run()
         assert.same({ "pay", nil, "" }, { awaits "O-1", awaits "O-2", problems() })
       end)
@@ -185,7 +189,7 @@ dialect.each(function(database)
         rig.app:append(others)
         tell("O-2", "Shipped", "Shipped")
         assert.matches("position 1$", plan(3, "stranded", closing()))
-        start(closing())
+        accept(closing())
         close "O-1"
         assert.matches("lost its apply function for 'Shipped'.* position 1102", problems())
         assert.matches("no apply", rig.app:moontide("command", kit.aggregate, "O-2", "go").err)
@@ -200,16 +204,15 @@ dialect.each(function(database)
         start(VIEW)
         start(aggregate() .. VIEW)
         tell("O-1", "Placed")
-        assert.matches("declared only by other scripts", plan(0, "aggregate", VIEW))
+        assert.matches("declared only by other releases", plan(0, "aggregate", VIEW))
         assert.matches("no longer declared", plan(3, "stranded", VIEW .. VIEW:gsub("orders", "new")))
         reload(VIEW)
       end)
 
-      it("needs the aggregate, unless that has no events or belongs to other scripts", function()
+      it("needs the aggregate, unless that has no events", function()
         start(aggregate() .. VIEW)
         assert.matches("no longer declared", plan(0, "aggregate", VIEW))
         tell("O-1", "Placed")
-        assert.equal("", plan(0, "stranded", (VIEW:gsub("orders", "unrelated"))))
         assert.matches("no longer declared", plan(3, "stranded", VIEW))
         refused("no longer declared", VIEW)
         rig.host:reload { accept = true }
@@ -231,10 +234,21 @@ dialect.each(function(database)
         reload(by "e.payload.only_in_new_events")
       end)
 
-      it("has no new id function if only an upcast step changes", function()
+      it("keeps its id although thousands of other events have followed", function()
         start(saga(PAY))
         tell("O-1", "Placed")
-        assert.matches("depends on changed code", plan(0, "saga-ids", saga(PAY) .. revised "Placed"))
+        local others = {}
+        for i = 1, 4100 do others[i] = { type = "pay.Done", payload = '{"order":"X"}' } end
+        rig.app:append(others)
+        assert.matches("at position 1 ", plan(3, "stranded", by "e.payload.order:lower()"))
+      end)
+
+      it("is stranded by an upcast step only if that changes its id", function()
+        start(saga(PAY))
+        tell("O-1", "Placed")
+        assert.equal("", plan(0, "saga-ids", saga(PAY) .. revised "Placed"))
+        assert.matches("another id", plan(3, "stranded", saga(PAY) .. revised("Placed",
+          'function() return { order = "other" } end')))
         assert.matches("a new id function", plan(0, "saga-ids", by "e.key"))
       end)
 
@@ -308,7 +322,7 @@ dialect.each(function(database)
         start(view("", SHIPPED))
         assert.equal("", plan(0, "one-way", VIEW))
         tell("O-1", "Shipped")
-        assert.matches("would be halted", plan(3, "declaration", VIEW))
+        assert.matches("cannot continue", plan(3, "declaration", VIEW))
         start(view('on_change = "rebuild",'))
         assert.equal("", plan(0, "one-way", view('on_change = "rebuild",', SHIPPED)))
       end)

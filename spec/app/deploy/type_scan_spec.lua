@@ -1,6 +1,6 @@
 -- The search for passed events of the types that projections gain.
 -- Tags: #wide
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local dialect = require "spec.support.dialect"
 local proxy = require "spec.support.proxy"
 
@@ -39,11 +39,13 @@ dialect.each(function(database)
       for _, found in ipairs(json "plan".changes) do changes[#changes + 1] = found.name .. " " .. found.change end
       assert.same({ "a declaration", "b declaration", "c types", "d types", "a one-way", "b one-way", "c one-way",
         "d one-way" }, changes)
-      assert.matches("^projection 'a' will be halted[^\n]*$", table.concat(status.problems, "\n"))
-      assert.equal(3, select(2, table.concat(status.notes):gsub("`moontide plan` shows", "")))
-      app:moontide("run", "--until-idle")
+      assert.matches("^projection 'a' cannot continue[^\n]*$", table.concat(status.problems, "\n"))
+      assert.equal(3, select(2, table.concat(status.notes):gsub("plan` shows whether", "")))
+      app:fails(3, "run", "--until-idle")
+      write { c = "Late", d = "Unused" }
+      app:ok("run", "--until-idle")
       for _, consumer in ipairs(json "status".consumers) do states[consumer.name] = consumer.state end
-      assert.same({ a = "HALTED", b = "HALTED", c = "RUNNING", d = "RUNNING" }, states)
+      assert.same({ a = "RUNNING", b = "RUNNING", c = "RUNNING", d = "RUNNING" }, states)
     end)
 
     if database.name == "postgres" then

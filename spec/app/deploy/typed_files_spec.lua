@@ -1,5 +1,5 @@
 -- Consumers that read every event type do not depend on the files of typed events.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local dialect = require "spec.support.dialect"
 
 local READERS = [[

@@ -1,7 +1,7 @@
 -- A rebuild of one read model must not count a message twice, mix two declarations, or lose data that cannot be
 -- recreated.
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local function sums(rest)
   return ([[

@@ -27,20 +27,6 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("writes a tombstone and every state of a single key again, with changes = every", function()
-      rig = kit.start(database, "return {" .. sums 'changes = "every",' .. [[,
-        moontide.listener "reader" { source = "read-model:sums", start = "beginning", on = {
-          ["read-model.Changed"] = function(event, ctx) ctx:emit("total " .. event.payload.total, {}) end,
-          ["read-model.Deleted"] = function(_, ctx) ctx:emit("deleted", {}) end } } }]])
-      rig:append_all { { "A", "spec.Put", { n = 1 } }, { "A", "spec.Put", { n = 2 } } }
-      rig:run()
-      rig.host:rebuild("sums", { key = "A" })
-      rig:run()
-      local seen = {}
-      for i, event in ipairs(rig.host:emitted()) do seen[i] = event.type end
-      assert.same({ "total 1", "total 3", "deleted", "total 1", "total 3" }, seen)
-    end)
-
     it("repairs all keys that diff prints, whatever their text #slow", function()
       local events, wanted = {}, {}
       for i = 1, 1100 do wanted["K-" .. i] = i end
@@ -67,7 +53,7 @@ dialect.each(function(database)
       assert.same({ A = 1, B = 2, C = -1, all = 7 }, rig:totals "sums")
     end)
 
-    it("stops at the checkpoints, and publishes one result for each key", function()
+    it("stops at the checkpoints, and publishes the results that differ", function()
       start('topic = true, changes = "every",',
         { { "A", 1 }, { "A", gone = true }, { "A", 2 }, { "A", 3 }, { "B", 1 }, { "C", 1 } })
       local before = #rig.app:events("--topic", "read-model:sums")
@@ -78,7 +64,7 @@ dialect.each(function(database)
       for i, event in ipairs(rig.app:events("--topic", "read-model:sums")) do
         if i > before then published[i - before] = ("%s %s %d"):format(event.key, event.type, event.payload.total) end
       end
-      assert.same({ "B read-model.Deleted 1", "A read-model.Changed 5" }, published)
+      assert.same({ "B read-model.Deleted 1" }, published)
       rig:run()
       assert.same({ A = 105, C = 1 }, rig:totals "sums")
     end)
@@ -101,7 +87,6 @@ dialect.each(function(database)
       it("skips a failing message with on_error = " .. policy, function()
         start(("retry = { attempts = 1 }, on_error = %s,"):format(policy),
           { { "A", 1 }, { "A" }, { "A", 2 }, { "B", 4 } })
-        rig:query "DELETE FROM CONSUMER_SKIPPED_MESSAGES" -- as the host does once it has passed them
         spoil()
         local result = rig.host:rebuild("sums", { keys = { "A", "B" } })
         assert.same({ 3, 1 }, { result.messages, result.skipped })
@@ -109,7 +94,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("reports a message that it leaves out because its skip is still stored", function()
+    it("reports a message that it leaves out because an operator has skipped it", function()
       local app = require "spec.support.application".new { handlers = { ["sums.lua"] =
         'local moontide = require "moontide"\nreturn ' .. sums 'retry = { attempts = 1 }, on_error = "dead_letter",' } }
       rig = app

@@ -1,6 +1,6 @@
 -- Rebuilds with missing history, and with a topic that the consumer no longer reads.
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local function sums(rest, body)
   return ([[
@@ -47,7 +47,7 @@ dialect.each(function(database)
           { "C", "spec.Put", { n = 3, pauses = true } }, { "D", "spec.Put", { n = 4 } } }
         rig:run()
         rig:query "DELETE FROM EVENT_STORE WHERE aggregate_id = 'A'"
-        rig.host:rebuild "sums"
+        rig.host:rebuild("sums", { in_place = true })
         rig:run()
         assert.equal(kit.partitions, #rig:waiting())
         assert.same({ 3, 3 }, { rig:checkpoints "sums" })
@@ -67,7 +67,7 @@ dialect.each(function(database)
         rig:script(sums('retry = { attempts = 2, delay = "10s", jitter = 0 }, on_error = "dead_letter",',
           'if ctx.attempt == 1 and event.payload.n == 2 or event.payload.n == 8 and ctx.replaying then error "no" end'))
         rig:reopen()
-        rig.host:rebuild "sums"
+        rig.host:rebuild("sums", { in_place = true })
         rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
         rig:run()
         assert.is_true(ended())
@@ -85,7 +85,7 @@ dialect.each(function(database)
         rig:script(sums('on_error = "dead_letter", retry = { attempts = 1 },',
           'if event.payload.n == 2 and ctx.replaying then error "no" end'))
         rig:reopen()
-        rig.host:rebuild "sums"
+        rig.host:rebuild("sums", { in_place = true })
         rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
         rig:run()
         assert.same({ "1 B DEAD_LETTER" }, rig:waiting())
@@ -113,7 +113,7 @@ dialect.each(function(database)
       rig:run()
       assert.equal("HALTED DECLARATION_CHANGED", rig:state "sums")
       assert.equal(21, left())
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig:run()
       assert.equal(0, left())
       assert.same({ A = 5 }, totals())
@@ -131,7 +131,7 @@ dialect.each(function(database)
 
     it("also gives its epoch to the checkpoints of a topic that is added later", function()
       start("", "", { { "A", "spec.Put", { n = 1 } } })
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig:run()
       rig.host:emit("spec.Put", { n = 5 }, { key = "A" })
       rig:script(sums 'source = "event-capture",')
@@ -147,14 +147,15 @@ dialect.each(function(database)
     it("of a consumer paused during a rebuild reports that it waits, and restarts on request",
       function()
         start("", "", { { "A", "spec.Put", { n = 1 } }, { "B", "spec.Put", { n = 2 } } })
-        rig.host:rebuild "sums"
+        rig.host:rebuild("sums", { in_place = true })
         rig.host:pause "sums"
-        local said = rig.app:ok("rebuild", "sums")
+        local said = rig.app:ok("rebuild", "sums", "--in-place")
         assert.matches("is paused during a rebuild: resume it to finish the replay", said, 1, true)
         assert.equal("PAUSED", rig:state "sums")
-        assert.matches("is PAUSED and its replay has stopped", rig.app:fails(1, "rebuild", "sums", "--wait"), 1, true)
+        assert.matches("is PAUSED and its replay has stopped",
+          rig.app:fails(1, "rebuild", "sums", "--in-place", "--wait"), 1, true)
         assert.equal("PAUSED", rig:state "sums")
-        rig.app:ok("rebuild", "sums", "--restart")
+        rig.app:ok("rebuild", "sums", "--in-place", "--restart")
         assert.equal("RUNNING", rig:state "sums")
         assert.equal(2, rig:consumer("sums").epoch)
         rig:run()
@@ -169,7 +170,7 @@ dialect.each(function(database)
         start("", "", TWO)
         rig.host:unsubscribe("sums", { force = true })
         rig:restart()
-        assert.equal(2, rig.host:rebuild("sums").replay_through)
+        assert.equal(2, rig.host:rebuild("sums", { in_place = true }).replay_through)
         assert.same({ A = 1, B = 2 }, totals()) -- until the replay reaches them
         rig:append("B", "spec.Put", { n = 4 })
         rig:run()
@@ -185,7 +186,7 @@ dialect.each(function(database)
           "X", "0190b3c0-0000-7000-8000-00000000000b", '{"total":7}') -- written directly, not by the projection
         rig:script(sums 'source = "event-capture",')
         rig:reopen()
-        assert.is_nil(rig.host:rebuild("sums").replay_through)
+        assert.is_nil(rig.host:rebuild("sums", { in_place = true }).replay_through)
         assert.same({ X = 7 }, totals())
         assert.equal(0, rig:value "SELECT count(*) AS value FROM READ_MODEL_EPOCHS")
         rig.host:emit("spec.Put", { n = 5 }, { key = "K1" })
@@ -208,7 +209,7 @@ dialect.each(function(database)
         assert.same({ A = 1, B = 2 }, totals())
         rig:script(both('source = "read-model:others",', "read-model.Changed"))
         rig:reopen()
-        assert.equal(2, rig.host:rebuild("sums").replay_through)
+        assert.equal(2, rig.host:rebuild("sums", { in_place = true }).replay_through)
         rig:append("A", "spec.Put", { n = 2 })
         rig:run()
         assert.same({ A = 10 + 30, B = 20 }, totals())

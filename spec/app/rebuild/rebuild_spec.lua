@@ -2,7 +2,7 @@
 -- failure midway.
 -- Tags: #asan
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 -- A sum per key; `from` is the first event type that counts.
 local function sums(body, rest)
@@ -58,7 +58,7 @@ dialect.each(function(database)
       assert.same({ A = 4, B = 2, D = 5 }, totals())
       rig:script(sums(TWICE))
       rig:reopen()
-      local result = rig.host:rebuild "sums"
+      local result = rig.host:rebuild("sums", { in_place = true })
       assert.is_true(result.changed)
       assert.equal(1, result.epoch)
       assert.equal(6, result.replay_through)
@@ -74,7 +74,7 @@ dialect.each(function(database)
 
     it("continues with live events after its end", function()
       start(sums(ADD))
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig:append("A", "spec.Put", { n = 10 })
       rig:append("E", "spec.Put", { n = 20 })
       rig:run()
@@ -89,7 +89,7 @@ dialect.each(function(database)
         "X", "0190b3c0-0000-7000-8000-00000000000b", '{"total":7}', 7)
       rig:script(sums("if event.key == 'B' then return moontide.delete end " .. ADD))
       rig:reopen()
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig:run()
       assert.same({ A = 4, D = 5, X = 7 }, totals())
       assert.same({ A = 1, D = 1 }, epochs())
@@ -97,7 +97,7 @@ dialect.each(function(database)
 
     it("keeps each old read model readable until the replay reaches it", function()
       start(sums(ADD), { batch = 1 })
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
@@ -106,7 +106,7 @@ dialect.each(function(database)
       assert.same({ "2 B DEAD_LETTER" }, rig:waiting())
       rig:script(sums(ADD))
       rig:reopen()
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       assert.same({}, rig:waiting())
       rig:run()
       assert.same({ A = 4, B = 2, D = 5 }, totals())
@@ -116,7 +116,7 @@ dialect.each(function(database)
       start(sums("if event.payload.n == 2 then error 'no' end " .. ADD))
       assert.equal("HALTED APPLY_ERROR", rig:state "sums")
       rig:script(sums(ADD))
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       assert.equal("RUNNING", rig:state "sums")
       rig:reopen()
       rig:run()
@@ -125,10 +125,10 @@ dialect.each(function(database)
 
     it("that is requested again changes nothing while it replays, unless a restart is requested", function()
       start(sums(ADD))
-      rig.host:rebuild "sums"
-      assert.is_false(rig.host:rebuild("sums").changed)
+      rig.host:rebuild("sums", { in_place = true })
+      assert.is_false(rig.host:rebuild("sums", { in_place = true }).changed)
       assert.equal(1, rig:consumer("sums").epoch)
-      local again = rig.host:rebuild("sums", { restart = true })
+      local again = rig.host:rebuild("sums", { in_place = true, restart = true })
       assert.equal(2, again.epoch)
       assert.equal(6, again.replay_through) -- although nothing was read in between
       rig:run()
@@ -138,7 +138,7 @@ dialect.each(function(database)
 
     it("continues after a restart at any batch", function()
       start(sums(ADD), { batch = 1 })
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       for _ = 1, 4 do
         rig:redeliver() -- commits a batch, loses the answer, runs on
         rig:restart()
@@ -164,7 +164,7 @@ dialect.each(function(database)
       assert.is_true(rig.host:rebuild("sums", { cancel = true }).changed)
       assert.equal("RUNNING", rig:state "sums")
       assert.is_false(rig.host:rebuild("sums", { cancel = true }).changed)
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       assert.error_matches(function() rig.host:rebuild("sums", { cancel = true }) end, "is already replacing")
       rig:run()
       assert.same({ A = 4, B = 2, D = 5 }, totals())
@@ -172,7 +172,7 @@ dialect.each(function(database)
 
     it("can be paused midway and continues from there", function()
       start(sums(ADD), { batch = 2 })
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig.host:pause "sums"
       rig:run()
       assert.equal(6, replay_through())
@@ -184,7 +184,7 @@ dialect.each(function(database)
     it("does not delete read models that were built from missing history", function()
       start(sums(ADD))
       rig:query "DELETE FROM EVENT_STORE WHERE aggregate_id = 'B'"
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
       rig:run()
       assert.same({ A = 4, B = 2, D = 5 }, totals())
@@ -198,7 +198,7 @@ dialect.each(function(database)
       start(fails)
       rig.host:advance "11s"
       rig:run()
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig:run()
       assert.same({ A = 4, D = 5 }, totals())
       rig.host:advance "11s"
@@ -209,7 +209,7 @@ dialect.each(function(database)
     it("of a consumer that has read nothing has nothing to replay", function()
       rig = kit.new { database = database, handlers = sums(ADD) }
       rig:run()
-      assert.is_nil(rig.host:rebuild("sums").replay_through)
+      assert.is_nil(rig.host:rebuild("sums", { in_place = true }).replay_through)
       rig:append_all(EVENTS)
       rig:run()
       assert.same({ A = 4, B = 2, D = 5 }, totals())
@@ -217,7 +217,7 @@ dialect.each(function(database)
 
     it("starts by itself if an unsubscribed consumer of the same name has left rows", function()
       start(sums(ADD))
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig:run()
       rig.host:unsubscribe("sums", { force = true })
       rig:reopen()
@@ -234,7 +234,7 @@ dialect.each(function(database)
       rig:run()
       rig:script(sums("if event.position <= 2290 then return moontide.delete end " .. ADD))
       rig:reopen()
-      rig.host:rebuild "sums"
+      rig.host:rebuild("sums", { in_place = true })
       rig:run()
       local count = 0
       for _ in pairs(totals()) do count = count + 1 end
@@ -312,7 +312,7 @@ dialect.each(function(database)
 
     it("empties its tables with reset and fills them again", function()
       start 'reset = function(ctx) ctx:execute "DELETE FROM ledger" end,'
-      rig.host:rebuild "notes"
+      rig.host:rebuild("notes", { in_place = true })
       assert.same({}, rig:ledger())
       rig:run()
       assert.same({ "A:1", "B:2" }, rig:ledger())
@@ -321,7 +321,8 @@ dialect.each(function(database)
 
     it("is refused without reset, and says what to write", function()
       start ""
-      assert.error_matches(function() rig.host:rebuild "notes" end, "has no reset: add reset = function")
+      assert.error_matches(function() rig.host:rebuild("notes", { in_place = true }) end,
+        "has no reset: add reset = function")
       assert.same({ "A:1", "B:2" }, rig:ledger())
       assert.equal("RUNNING", rig:state "notes")
     end)
@@ -331,7 +332,7 @@ dialect.each(function(database)
     } do
       it("changes nothing when reset " .. what, function()
         start("reset = function(ctx) " .. body .. " end,")
-        assert.error_matches(function() rig.host:rebuild "notes" end,
+        assert.error_matches(function() rig.host:rebuild("notes", { in_place = true }) end,
           "the reset of 'notes' failed: .*handlers/spec.lua:%d+")
         assert.same({ "A:1", "B:2" }, rig:ledger())
         assert.equal("RUNNING", rig:state "notes")
@@ -347,7 +348,7 @@ dialect.each(function(database)
       rig:append("A", "spec.Put", { bad = true })
       rig:run()
       assert.same({ "3 A HALTED" }, rig:waiting())
-      assert.error_matches(function() rig.host:rebuild "notes" end, "not now")
+      assert.error_matches(function() rig.host:rebuild("notes", { in_place = true }) end, "not now")
       assert.equal("HALTED APPLY_ERROR", rig:state "notes")
       rig:query "UPDATE CONSUMERS SET state = 'REBUILDING', halt_reason = NULL"
       rig.host:rebuild("notes", { cancel = true })

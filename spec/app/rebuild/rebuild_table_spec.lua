@@ -1,6 +1,6 @@
 -- What a rebuild does to a table that no longer fits, and what it checks before it changes anything.
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 
 local function models(fields, body, options)
   return ([[
@@ -51,7 +51,7 @@ dialect.each(function(database)
   local function refused(script)
     local before = stored()
     rig:script(script)
-    local problem = rig.app:fails(3, "rebuild", "models")
+    local problem = rig.app:fails(3, "rebuild", "models", "--in-place")
     assert.same(before, stored())
     return problem
   end
@@ -67,7 +67,8 @@ dialect.each(function(database)
 
   local function deploy(script, ...)
     rig:script(script)
-    local done = rig.app:json("rebuild", "models", ...).table
+    local way = ... == "--side-by-side" and "--restart" or "--in-place"
+    local done = rig.app:json("rebuild", "models", "--deploy", way, ...).table
     rig:reload()
     rig:run()
     return done
@@ -271,7 +272,7 @@ dialect.each(function(database)
         local reader = rig.app.db:hold "BEGIN; SELECT count(*) FROM models;"
         local before = stored()
         rig:script(wider())
-        assert.not_equal(0, rig.app:moontide("rebuild", "models").code)
+        assert.not_equal(0, rig.app:moontide("rebuild", "models", "--in-place").code)
         reader.release()
         assert.same(before, stored())
       end)
@@ -280,11 +281,11 @@ dialect.each(function(database)
         execute "ALTER TABLE models DROP COLUMN n"
         rig:trigger { name = "crash", on = "CONSUMER_CHECKPOINTS", at = "BEFORE UPDATE", only = "NEW.epoch > 0",
           fails = "crash" }
-        assert.matches("crash", rig.app:fails(1, "rebuild", "models"))
+        assert.matches("crash", rig.app:fails(1, "rebuild", "models", "--in-place"))
         rig:drop_trigger "crash"
         rig:reopen()
         assert.equal("HALTED DECLARATION_CHANGED", rig:state "models")
-        rig.host:rebuild "models"
+        rig.host:rebuild("models", { in_place = true })
         rig:run()
         assert.equal("1 1", column "n")
       end)
@@ -344,7 +345,7 @@ dialect.each(function(database)
 
     it("is refused if every message fails, unless it is forced" .. slow, function()
       assert.matches("every message that was tried fails", refused(handlers "kind = event.payload.no.such"))
-      rig.app:ok("rebuild", "models", "--force")
+      rig.app:ok("rebuild", "models", "--in-place", "--force")
       assert.equal("", column "n")
     end)
 
@@ -354,10 +355,11 @@ dialect.each(function(database)
     end)
 
     it("warns if reset leaves rows" .. slow, function()
-      assert.not_matches("still has rows", rig.app:expect(0, "rebuild", "models").err)
+      assert.not_matches("still has rows", rig.app:expect(0, "rebuild", "models", "--in-place").err)
       rig:run()
       rig:script((handlers():gsub("FROM models", "%0 WHERE id = 'A'")))
-      assert.matches("table models still has rows after reset", rig.app:expect(0, "rebuild", "models").err)
+      assert.matches("table models still has rows after reset",
+        rig.app:expect(0, "rebuild", "models", "--in-place").err)
     end)
 
     it("happens when the projection returns after an unsubscribe", function()

@@ -1,6 +1,6 @@
 -- Side-by-side rebuilds. scripts/faults --case shadow adds several hosts, kill -9 and a concurrent reader.
 local dialect = require "spec.support.dialect"
-local kit = require "spec.support.kit"
+local kit = require("spec.support.kit").continuing
 local process = require "spec.support.process"
 
 local function sums(options, fields, body)
@@ -75,7 +75,7 @@ dialect.each(function(database)
       assert.equal("BUILDING", progress().phase)
       assert.equal(0, progress().percent)
       assert.is_false(rebuild { side_by_side = true }.changed)
-      assert.matches("being rebuilt side by side", refused())
+      assert.matches("being rebuilt side by side", refused "--in-place")
       assert.matches("has not switched", refused "--finish")
       assert.same({ "+A40", "-B2", "+D5" }, messages_of_run())
       assert.same(AFTER, totals())
@@ -87,7 +87,7 @@ dialect.each(function(database)
       rig:run()
       assert.is_false(exists(kept))
       assert.is_nil(rig:consumer "sums@shadow")
-      rebuild() -- in place: D needs an epoch row, or its event would count twice
+      rebuild { in_place = true } -- D needs an epoch row, or its event would count twice
       rig:run()
       assert.same(AFTER, totals())
     end)
@@ -132,7 +132,7 @@ dialect.each(function(database)
 
     it("switches despite a failed message if the old version has applied nothing", function()
       deploy(sums('on_error = "dead_letter",', "total = t.integer()", "assert(event.key ~= 'B')"))
-      rebuild()
+      rebuild { in_place = true }
       rig.host:pause "sums"
       rebuild { side_by_side = true }
       rig:run()
@@ -163,7 +163,7 @@ dialect.each(function(database)
       rig.host:pause "sums@shadow"
       put("A", 1)
       rig:run()
-      assert.same(BEFORE, totals())
+      assert.same({ A = 5, B = 2, C = 4 }, totals())
       assert.equal("RUNNING", rig:state "sums")
       rig:reopen()
       rig.host:resume "sums@shadow"
@@ -180,8 +180,7 @@ dialect.each(function(database)
       assert.matches("restore its previous scripts", refused "--rollback")
       assert.matches("already switched", refused "--cancel")
       deploy(OLD)
-      assert.matches("--rollback", status().problems[1], 1, true)
-      rebuild { rollback = true }
+      assert.is_true(progress().rollback)
       assert.same({ "+A4", "+B2", "-D5" }, messages_of_run())
       assert.same({ A = 4, B = 2, C = 5 }, totals())
       local kept = progress().table
@@ -194,24 +193,18 @@ dialect.each(function(database)
       rig:run()
       deploy(OLD, "--rollback")
       rig:run()
-      assert.error_matches(function() deploy(NEW) end, "rebuild --side-by-side", 1, true)
+      assert.error_matches(function() deploy(NEW) end, "cannot continue")
       deploy(AUTO_NEW)
       rig:run()
       assert.same(AFTER, totals())
     end)
 
-    it("warns that the rejected version is not in effect, and deploys it on request", function()
-      deploy(AUTO_NEW)
-      rig:run()
-      deploy(OLD, "--rollback")
-      rig:run()
-      rig:reopen { log = { level = "warn" } }
-      deploy(AUTO_NEW)
-      rig:run()
-      assert.matches("are not in effect[^\n]*%-%-rollback", rig:log())
-      assert.same(BEFORE, totals())
-      deploy(AUTO_NEW, "--rollback")
-      rig:run()
+    it("returns to the rejected version if that is deployed again", function()
+      for _, script in ipairs { AUTO_NEW, OLD, AUTO_NEW } do
+        deploy(script)
+        rig:run()
+      end
+      assert.is_true(progress().rollback)
       assert.same(AFTER, totals())
     end)
 
@@ -402,7 +395,7 @@ dialect.each(function(database)
         rebuild { side_by_side = true }
         rig:run()
         local reader = rig.app.db:hold("BEGIN; SELECT count(*) FROM " .. progress().table .. ";")
-        assert.error_matches(function() deploy(AUTO_NEW) end, "reload again later")
+        assert.error_matches(function() deploy(AUTO_NEW) end, "deploy again later")
         reader.release()
         deploy(AUTO_NEW)
         rig:run()

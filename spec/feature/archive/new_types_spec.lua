@@ -1,5 +1,5 @@
 -- Releases that change the event types of a projection after an archive.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local dialect = require "spec.support.dialect"
 local testing = require "moontide.testing"
 
@@ -41,7 +41,7 @@ dialect.each(function(database)
       refund()
       run()
       declare("Sold", "Refunded")
-      assert.matches("DECLARATION_CHANGED", app:moontide("run", "--until-idle").err)
+      assert.matches("plan/declaration", app:fails(3, "run", "--until-idle"))
       app:ok("rebuild", "counts")
       run()
       assert.equal("1\n2", counts())

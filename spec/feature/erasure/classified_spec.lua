@@ -17,7 +17,8 @@ local TABLES = {
   consumer_undelivered_messages = { erased = "resolved_key failure_reason message_copy stack_trace",
     host = "source_name status failure_class" },
   consumers = { host = "consumer_type consumer_name state halt_reason sources_digest key_digest shape_digest \z
-    code_digest former_sources_digest former_key_digest former_shape_digest former_code_digest saga_table" },
+    code_digest delivery_name former_sources_digest former_key_digest former_shape_digest \z
+    former_code_digest saga_table" },
   erased_events = {},
   erasures = { key = "subject_value", host = "subject_tag state copies" },
   event_capture_records = { erased = "payload metadata", key = "message_key", host = "event_type" },
@@ -51,6 +52,8 @@ local TABLES = {
   read_model_topics = { key = "filled_through", host = "topic" },
   rebuilds = { erased = "last_error", key = "synced_through",
     host = "projection phase live_table shadow_table incoming_table old_snapshots" },
+  releases = { host = "application state digest origin accepts host_name changes signature bundle" },
+  replay_skips = { erased = "resolved_key", host = "projection source_name message_type" },
   saga_associations = { erased = "value", key = "saga_id", host = "saga_type name since_source" },
   saga_deadlines = { erased = "payload_json metadata_json failure_reason stack_trace", key = "saga_id",
     host = "saga_type name status failure_class" },
@@ -58,9 +61,8 @@ local TABLES = {
   saga_instances = { erased = "state_json saga_id", host = "saga_type" },
   saga_steps = { erased = "message_json failure_reason", key = "saga_id",
     host = "saga_type step_name state operator_json" },
-  schedules = { erased = "last_error", host = "schedule_name definition former wanted timing event_type former_name" },
+  schedules = { erased = "last_error", host = "application schedule_name definition timing event_type former_name" },
   schema_version = { host = "migration_key" },
-  script_versions = { host = "host_name version outcome changes error" },
   source_gaps = { host = "source_name partition_set" },
   sources = { host = "source_name anchor_rows" },
   state = { host = "kind name state_key value" },
@@ -68,13 +70,13 @@ local TABLES = {
   tag_rules = { host = "event_type tag_name paths pending_tag" },
   topic_compaction = { host = "topic_name" },
   typed_types = { host = "event_type digest" },
+  workers = { host = "instance_id application host_id host_name files refusal standby offer_id answer objection" },
 }
 
 -- An erasure does not search MOONTIDE_STATE. These modules write it, and store no data of events there.
 local STATE_WRITERS = "applied_types archived_replay closed_streams delivery_name dev_change dev_derived "
-  .. "dev_effects dropped_source figures first_names held_return installation job_gap_store job_past job_roster "
-  .. "job_routes late_watch left_type lost_history lost_types manifest missed_range moved owner release "
-  .. "renewed_ids reservation saga_restart source_store state_table tag_trigger unsupervised_hosts"
+  .. "dev_effects dropped_source figures first_names installation job_past job_subscription late_watch lost_history "
+  .. "lost_types manifest missed_range moved renewed_ids saga_restart source_store state_table tag_trigger"
 
 -- The ids of host/store/schema/names.h that differ from the table's name.
 local IDS = { aggregate_snapshots = "SNAPSHOTS", consumer_skipped_messages = "SKIPPED",

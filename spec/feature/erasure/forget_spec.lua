@@ -197,7 +197,7 @@ dialect.each(function(database)
     assert.same({ name = "(erased)" }, host:read("skipping", "C-1"))
   end)
 
-  it("reports refused messages, requests, associations and kept tables #slow", function()
+  it("reports refused messages, requests and associations, and drops kept tables #slow", function()
     local host = start [[
       add(moontide.inbox "replies" { from = "redis:replies", map = function(message) error(message.payload.name) end })
       add(moontide.saga "finder" { id = moontide.by "customer", starts = { "Named" },
@@ -217,13 +217,11 @@ dialect.each(function(database)
       return rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS" == "KEPT"
     end, 30, "the switch")
     local report = host:forget "C-1"
-    assert.same({ "associations finder 1", "inbox-letters replies 1", "job-requests Call 1", "kept-tables people -",
-      "sagas finder 1" }, summary(report.remaining))
+    assert.same({ "associations finder 1", "inbox-letters replies 1", "job-requests Call 1", "sagas finder 1" },
+      summary(report.remaining))
     assert.same({ "inbox-letters replies 1" }, { summary(report.erased)[2] })
     assert.same(report.remaining, host:forget("C-1").remaining)
-    assert.error_matches(function() host:rebuild("people", { rollback = true }) end, "was forgotten during or after")
-    host:rebuild("people", { rollback = true, force = true })
-    assert.equal("BUILDING", rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS")
+    assert.equal(0, rig:value "SELECT count(*) AS value FROM MOONTIDE_REBUILDS")
   end)
 
   it("finds the same copies when the subject has many values #slow", function()
@@ -241,8 +239,9 @@ dialect.each(function(database)
 
   it("allows a rollback to a table that was set aside after the erasure #slow", function()
     local host = start(WORK)
-    local function switch()
+    local function switch(forgets)
       host:rebuild("people", { side_by_side = true, restart = true })
+      if forgets then host:forget("C-1", { force = true }) end
       process.wait_until(function()
         rig:run()
         return rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS" == "KEPT"
@@ -250,8 +249,7 @@ dialect.each(function(database)
     end
     name(rig, "C-1", "Ann Lee")
     rig:run()
-    switch()
-    host:forget "C-1"
+    switch(true)
     rig.app.db:execute "UPDATE MOONTIDE_ERASURES SET erased_at = '2001-01-01 00:00:00'" -- clocks do not matter
     assert.error_matches(function() host:rebuild("people", { rollback = true }) end, "was forgotten during or after")
     switch()

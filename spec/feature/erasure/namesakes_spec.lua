@@ -172,7 +172,7 @@ dialect.each(function(database)
 
   it("redacts only the subject's part of a retired row and of its earlier states", function()
     start(shops(VISIT:format "name = p.name"))
-    rig:script(erasure.PEOPLE .. "return all")
+    erasure.restart(rig, "")
     rig.app:ok("unsubscribe", "shops")
     rig.app:ok("forget", "C-2")
     assert.same({ "Ann *** Annabel Bob", "Ann ***" }, { names(stored("state", "shops")), names(record(2)) })

@@ -211,10 +211,10 @@ dialect.each(function(database)
     rig:append("C-1", "Called", { customer = "C-1", name = "Ann", phone = "555-0123" })
     rig:run()
     for _, older in ipairs { CALLED:format 'name = ""', "" } do
-      rig:script(erasure.PEOPLE .. older .. " return all")
+      erasure.draft(rig, older)
       assert.matches("'Called': the deployed scripts declare", rig.app:ok("forget", "C-1"))
     end
-    rig:script(erasure.PEOPLE .. CALLED:format 'name = "", phone = ""' .. " return all")
+    erasure.restart(rig, CALLED:format 'name = "", phone = ""')
     assert.same({ true, {} }, { rig.app:json("forget", "--resume").complete, holders(rig, "555-0123") })
   end)
 
@@ -223,7 +223,7 @@ dialect.each(function(database)
     rig = erasure.start(database, CARDS:format("cards", ""))
     name(rig, "C-1", "Ann")
     rig:run()
-    rig:script(erasure.PEOPLE .. CARDS:format("files", 'renamed_from = "cards",') .. " return all")
+    erasure.draft(rig, CARDS:format("files", 'renamed_from = "cards",'))
     assert.matches("'files': it still has its former name", rig.app:expect(3, "forget", "C-1").out)
   end)
 

@@ -182,7 +182,7 @@ dialect.each(function(database)
     assert.is_true(app:json("forget", "C-1").complete)
   end)
 
-  it("is refused while a SQL projection is rebuilt side by side, and then reports its kept tables #slow", function()
+  it("is refused while a SQL projection is rebuilt side by side, and then drops its kept tables #slow", function()
     app = application.new { database = database, handlers = { ["spec.lua"] = script(LABELS:format(HANDLER)) } }
     app:write("labels.sql", "CREATE TABLE IF NOT EXISTS labels (id VARCHAR(9) PRIMARY KEY, name VARCHAR(20));")
     app:append { named("C-1", "Ann") }
@@ -193,13 +193,15 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       return app.db:value "SELECT phase FROM MOONTIDE_REBUILDS" == "KEPT"
     end, 60, "the tables are switched")
-    assert.matches("kept%-tables 'labels'", app:ok("forget", "C-1"))
+    assert.not_matches("kept%-tables", app:ok("forget", "C-1"))
+    assert.equal(0, app:count "MOONTIDE_REBUILDS")
   end)
 
   it("erases the rows that a forced rollback has restored #slow", function()
     app = application.new { database = database, handlers = { ["spec.lua"] = script "" } }
     local function switch(...)
       app:ok("rebuild", "people", ...)
+      if ... == "--side-by-side" then app:moontide("forget", "C-1", "--force") end
       process.wait_until(function()
         app:ok("run", "--until-idle")
         return app.db:value "SELECT phase FROM MOONTIDE_REBUILDS" == "KEPT"
@@ -208,7 +210,6 @@ dialect.each(function(database)
     app:append { named("C-1", "Ann") }
     app:ok("run", "--until-idle")
     switch "--side-by-side"
-    app:ok("forget", "C-1")
     switch("--rollback", "--force")
     app:ok("rebuild", "people", "--finish")
     assert.is_true(app:json("forget", "--resume").complete)
@@ -218,6 +219,9 @@ dialect.each(function(database)
   it("sends subject.Forgotten again to a handler that was added later #slow", function()
     force()
     app:write("handlers/spec.lua", script(LABELS:format(HANDLER)))
+    assert.matches("nothing was written.*plan/declaration", app:fails(3, "forget", "C-1"))
+    -- The rebuild of another projection deploys the scripts, and leaves this one to halt.
+    app:ok("rebuild", "people")
     assert.matches("hosts may lack its handler", app:expect(3, "forget", "C-1").out)
     app:expect(1, "run", "--until-idle")
     app:ok("resume", "labels", "--accept")

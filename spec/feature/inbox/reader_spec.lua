@@ -208,6 +208,8 @@ dialect.each(function(database)
       declare_as "new"
       server:send(topic, { message "2" })
       assert.matches("likely%-rename.*with the same group", app:expect(3, "plan").out)
+      assert.matches("with the same group", app:fails(3, "run", "--until-idle"))
+      app:ok("deploy", "--accept")
       assert.matches("inbox 'in' has read this source", app:fails(75, "run", "--until-idle"))
       assert.matches("inbox 'new' cannot receive", status().problems[1])
       assert.equal(1, app:count "EVENT_CAPTURE_RECORDS")
@@ -239,20 +241,18 @@ dialect.each(function(database)
       end
     end)
 
-    for remedy, stored in pairs { renamed_from = 1, resume = 2 } do
-      it("starts paused under a new name that would read its source again, until " .. remedy, function()
+    for remedy, stored in pairs { renamed_from = 1, accept = 2 } do
+      it("is refused under a new name that would read its source again, until " .. remedy, function()
         server:send(topic, { message "1" })
         app:ok("run", "--until-idle")
         app:configure((server:config():gsub("redis = (%b{})", "%0, other = %1")))
-        rename("b", remedy == "resume" and 'broker = "other"' or "")
+        rename("b", remedy == "accept" and 'broker = "other"' or "")
         assert.matches("likely%-rename", app:expect(3, "plan").out)
-        assert.matches("so a start pauses it", app:moontide("run", "--until-idle").err)
-        assert.equal(1, app:count "EVENT_CAPTURE_RECORDS")
-        assert.matches("so a start pauses it", status().problems[1])
-        if remedy == "resume" then app:ok("inbox", "resume", "b") else rename("b", 'renamed_from = "in"') end
+        assert.matches("would store the messages again", app:fails(3, "run", "--until-idle"))
+        if remedy == "accept" then app:ok("deploy", "--accept") else rename("b", 'renamed_from = "in"') end
         app:ok("run", "--until-idle")
         assert.same({ stored, {} }, { app:count "EVENT_CAPTURE_RECORDS", status().problems })
-        if remedy ~= "resume" then return end
+        if remedy ~= "accept" then return end
         rename("b", 'renamed_from = "in"')
         assert.matches("has already worked under its own name", app:fails(3, "run", "--until-idle"))
       end)

@@ -72,7 +72,7 @@ dialect.each(function(database)
     rig.say("a", "Log")
     rig:run()
     rig:query "UPDATE CONSUMERS SET consumer_name = 'new'"
-    rig.declare('typed "Said", ' .. listener "new")
+    rig.declare('typed "Said", ' .. listener "new", { accept = true })
     rig:run()
     rig.host:advance_to_retry()
     rig:run()

@@ -105,18 +105,14 @@ dialect.each(function(database)
 
     it("is shared by emitters from before and after the rename of its listener #slow", function()
       start 'listen("a", {})'
-      local older = rig.host
-      finally(function() older:close() end)
       say("x1", { after = "1h", unique = "x" })
       rig:script(jobs.HEAD .. 'return { typed "Said", listen("b", { renamed_from = "a" }), listen("added", {}) }')
-      rig:open()
-      rig:run()
-      say("y1", { after = "2h", unique = "y" })
-      say("z1", { after = "3h", unique = "z" })
-      older:emit("Said", { n = "x2" }, { after = "1h", unique = "x", replace = true })
-      older:emit("Said", { n = "y2" }, { after = "2h", unique = "y", replace = true })
-      older:emit("Said", { n = "z2" }, { after = "3h", unique = "z" })
-      rig:restart()
+      rig.app:ok "deploy"
+      rig.app:ok("emit", { stdin = [[{"type":"Said","payload":{"n":"y1"},"after":"2h","unique":"y"}
+        {"type":"Said","payload":{"n":"z1"},"after":"3h","unique":"z"}]] })
+      say("x2", { after = "1h", unique = "x", replace = true })
+      say("y2", { after = "2h", unique = "y", replace = true })
+      say("z2", { after = "3h", unique = "z" })
       for _ = 1, 3 do after "61m" end
       assert.same({ "x2 y2 z1", "x2 y2 z1" }, { rig.noted "b", rig.noted "added" })
     end)

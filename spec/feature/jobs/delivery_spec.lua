@@ -150,7 +150,7 @@ dialect.each(function(database)
       start 'typed "Said", listen("old", {})'
       rig.say "a"
       for _, others in ipairs { "", 'typed "Other", listen("old", { type = "Other" })', 'listen("new", {})' } do
-        rig.declare('typed "Said", ' .. others)
+        rig.declare('typed "Said", ' .. others, { accept = true })
         after "1d"
         assert.equal("a blocked 0", rig.jobs { status = "blocked" })
       end

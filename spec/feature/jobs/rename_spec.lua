@@ -40,7 +40,7 @@ dialect.each(function(database)
   end)
 
   it("refuses --missing where a job may be the listener's own", function()
-    deploy(NEW)
+    rig.declare(NEW, { accept = true })
     assert.error_matches(function() replay "b" end, "a job of 'a', which these scripts lack")
     deploy(RENAMED)
     deploy(NEW .. ', listen("a", {})')

@@ -46,13 +46,6 @@ dialect.each(function(database)
 
   after_each(function() app:close() end)
 
-  it("names the likely cause of a missing secret", function()
-    app:configure((CONFIG:gsub('"s3cret"', 'env "SPEC_UNSET"'):gsub("attempts = 50", "attempts = 1")))
-    declare 'listen("mail", {}, call)'
-    say "a"
-    assert.matches("not set; check its spelling and its environment variable", app:moontide("run", "--until-idle").err)
-  end)
-
   it("keeps other consumers and the API working while listeners wait, within their concurrency", function()
     app:configure(CONFIG .. LONG_LEASE)
     declare [[listen("mail", { concurrency = 3 }, call),
@@ -96,42 +89,6 @@ dialect.each(function(database)
     assert.equal(5, #sink:requests())
     sink:answer {}
     assert.same({ 0, 0, 9 }, { hosts[1]:wait(60).code, hosts[2]:wait(60).code, app:count "ledger" })
-  end)
-
-  it("keeps the order of a key while a host still runs a listener's former name #slow", function()
-    app:configure(CONFIG .. LONG_LEASE .. "reload = { watch = false },")
-    declare 'listen("before", { ordered = true }, call)'
-    local old = http.serve(app)
-    declare 'listen("after", { ordered = true, renamed_from = "before" }, call)'
-    app:start("run", "--workers", "0")
-    say "a1"
-    sink:wait(1)
-    assert.equal(200, old:post("/v1/emit", '[{"type":"Said","key":"a","payload":{"n":"a2"}}]').code)
-    wait_for(1, "MOONTIDE_JOBS WHERE status = 'held' AND listener = 'after'")
-    assert.equal(1, #sink:requests())
-    sink:answer {}
-    wait_for(2, "ledger")
-    old:stop()
-  end)
-
-  it("counts the jobs that run under a listener's former name towards its concurrency #slow", function()
-    app:configure(CONFIG .. LONG_LEASE .. "reload = { watch = false },")
-    declare 'listen("before", { concurrency = 2 }, call)'
-    local old = http.serve(app)
-    say "a"
-    sink:wait(1)
-    declare 'listen("after", { concurrency = 2, renamed_from = "before" }, call)'
-    app:start("run", "--workers", "0")
-    wait_for(1, "MOONTIDE_JOBS WHERE listener = 'after'")
-    local job = '{"type":"Said","payload":{"n":"b"}}'
-    assert.equal(200, old:post("/v1/emit", "[" .. job:rep(3, ",") .. "]").code)
-    sink:wait(2)
-    wait_for(2, "MOONTIDE_JOBS WHERE status = 'pending' AND listener = 'after'")
-    assert.same({ 2, 2 }, { #sink:requests(), app:count "MOONTIDE_JOBS WHERE status = 'running'" })
-    sink:answer {}
-    wait_for(4, "ledger")
-    assert.equal(4, #sink:requests())
-    old:stop()
   end)
 
   it("renews a lease, and repeats the call with the same key after a crash", function()

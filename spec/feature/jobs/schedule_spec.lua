@@ -78,7 +78,8 @@ dialect.each(function(database)
     assert.same({ 2, true, "k", "2026-01-03T02:00:00.000000Z" },
       { #events, events[1].metadata.manual, events[2].key, events[2].occurred_at })
     assert.matches("is declared", rig.app:moontide("schedules", "delete", "s").err)
-    rig:script 'return moontide.event_type "Due" {}'
+    rig.app:ok("schedules", "pause", "s")
+    rig.declare 'moontide.event_type "Due" {}'
     assert.equal("undeclared", rig.app:json("schedules").schedules[1].state)
     rig.app:ok("schedules", "delete", "s")
     after "1d"
@@ -97,72 +98,57 @@ dialect.each(function(database)
     assert.same({ "00:05", "active" }, { fired "bad", rig.host:schedules()[1].state })
   end)
 
-  it("lets neither a running nor a restarted older host undo a change", function()
-    local old, new = with(schedule("s", 'every = "5m"')), with(schedule("s", 'every = "1h"'))
-    start(old)
-    local older = rig.host
-    finally(function() older:close() end)
-    rig:script(jobs.HEAD .. "return {" .. new .. "}")
-    rig:open()
-    for _ = 1, 2 do
-      older:advance "10m"
-      older:run()
-      assert.same({ "", "every 1h" }, { fired "s", older:schedules()[1].timing })
-      older:restart()
-    end
-    after "1h"
-    assert.equal("01:00", fired "s")
-
-    -- The restart becomes a rollback once the newer hosts are gone.
-    rig:query "UPDATE MOONTIDE_SCHEDULES SET seen_at = last_at"
-    older:advance "45m"
-    older:run()
-    assert.same({ "every 5m", "2026-01-01T01:10:00.000000Z" },
-      { older:schedules()[1].timing, older:schedules()[1].next_at })
-  end)
-
-  -- Starts a host for each version, and returns the older host.
-  local function deploy(old, new)
-    start(with(old))
-    local older = rig.host
-    finally(function() older:close() end)
-    rig:script(jobs.HEAD .. "return {" .. with(new) .. "}")
-    rig:open()
-    return older
-  end
-  local function outlast_lease()
-    rig:query "UPDATE MOONTIDE_SCHEDULES SET seen_at = last_at"
+  -- The subcommand deploys while the worker cannot notice it.
+  local function deploy_unnoticed(declarations)
+    rig:script(jobs.HEAD .. "return {" .. declarations .. "}")
+    rig.app:ok "deploy"
   end
 
-  it("lets a running older host take over only while no newer host answers #slow", function()
-    local older = deploy(schedule("s", 'every = "5m"'), schedule("s", 'every = "1h"'))
-    after "1h"
-    older:advance "65m"
-    older:run()
-    outlast_lease()
-    rig:run()
-    older:run()
-    assert.equal("01:00", fired "s")
-    outlast_lease()
-    older:run()
-    assert.equal("01:00 01:05", fired "s")
-    after "6m"
-    assert.equal("every 1h", older:schedules()[1].timing)
+  for what, declarations in pairs {
+    removed = 'typed "Said", listen("a", {})',
+    changed = with(schedule("s", 'every = "5m", key = "k"')),
+    renamed = with(schedule("t", 'every = "5m", renamed_from = "s"')),
+  } do
+    it(("does not fire the former definition of a %s schedule #slow"):format(what), function()
+      start(with(schedule("s", 'every = "5m"')))
+      deploy_unnoticed(declarations)
+      after "5m"
+      local events = {}
+      for i, event in ipairs(rig.host:call("jobs.events", { type = "Said" }).events) do
+        events[i] = ("%s %s"):format(event.metadata.schedule, event.key == "k")
+      end
+      assert.same(({ removed = {}, changed = { "s true" }, renamed = { "t false" } })[what], events)
+    end)
+  end
+
+  it("changes schedules and subscriptions only together with the release", function()
+    start(with(schedule("s", 'every = "5m"')))
+    rig.host:close()
+    rig:script(jobs.HEAD .. 'return { typed "Said", listen("b", {}), ' .. schedule("t", 'every = "1h"') .. " }")
+    rig.app.db:execute "CREATE UNIQUE INDEX one_state ON MOONTIDE_RELEASES (state)"
+    assert.not_equal(0, rig.app:moontide("deploy").code)
+    assert.same({ "s", 0 }, { rig.app.db:value "SELECT schedule_name FROM MOONTIDE_SCHEDULES",
+      rig.app:count "MOONTIDE_STATE WHERE kind = 'job-subscription' AND state_key = 'b'" })
   end)
 
-  it("fires a renamed schedule once per due time in a deployment and its rollback #slow", function()
-    local keys = 'every = "5m", missed = "all", key = "k"'
-    local older = deploy(schedule("s", keys), schedule("t", keys .. ', renamed_from = "s"'))
-    older:advance "5m"
-    older:restart()
-    older:run()
+  it("fires a renamed schedule once per due time in a deployment and its rollback", function()
+    local keys = 'every = "5m", missed = "all"'
+    start(with(schedule("s", keys)))
     after "5m"
-    assert.same({ "", "00:05", 1 }, { fired "s", fired "t", #rig.host:schedules() })
-    outlast_lease()
-    older:advance "5m"
-    older:run()
+    rig.declare(with(schedule("t", keys .. ', renamed_from = "s"')))
     after "5m"
-    assert.same({ "00:10", "00:05" }, { fired "s", fired "t" })
+    rig.declare(with(schedule("s", keys)))
+    after "5m"
+    assert.same({ "00:05 00:15", "00:10", 1 }, { fired "s", fired "t", #rig.host:schedules() })
+  end)
+
+  it("keeps the pause of a schedule that is removed and returns", function()
+    start(with(schedule("s", 'every = "5m"')))
+    rig.host:call("schedules.pause", { name = "s" })
+    rig.declare 'typed "Said", listen("a", {})'
+    rig.declare(with(schedule("s", 'every = "5m"')))
+    after "5m"
+    assert.same({ "", "paused" }, { fired "s", rig.host:schedules()[1].state })
   end)
 
   it("keeps the pause and the missed times of a renamed schedule, and frees its name #slow", function()
@@ -185,64 +171,25 @@ dialect.each(function(database)
     assert.equal("failing", rig.host:schedules()[1].state)
   end)
 
-  it("gives the jobs of an older host's events to a new listener, and to a renamed one once", function()
-    start(with(schedule("s", 'every = "5m"')))
-    local older = rig.host
-    finally(function() older:close() end)
-    rig:script(jobs.HEAD .. 'return { typed "Said", listen("b", { renamed_from = "a" }), listen("c", {}) }')
-    rig:open()
-    older:emit("Said", { n = "x" })
-    older:emit("Said", { n = "y" }, { unique = "u" })
-    older:emit("Said", { n = "z" }, { unique = "u" })
+  it("gives a former release's events to a new listener, and to a renamed one once #slow", function()
+    start 'typed "Said", listen("a", {})'
+    deploy_unnoticed 'typed "Said", listen("b", { renamed_from = "a" }), listen("c", {})'
+    rig.host:emit("Said", { n = "x" })
+    rig.host:emit("Said", { n = "y" }, { unique = "u" })
+    rig.host:emit("Said", { n = "z" }, { unique = "u" })
+    assert.equal(0, rig.count "MOONTIDE_JOBS WHERE listener = 'a'")
     rig:run()
     assert.same({ "x y", "x y" }, { rig.noted "b", rig.noted "c" })
-    older:restart()
-    older:emit("Said", { n = "back" })
-    rig:run()
-    assert.equal("x y", rig.noted "c")
-  end)
-
-  it("keeps the order of a new ordered listener's jobs that an older host creates", function()
-    start(with(schedule("s", 'every = "5m"')))
-    local older = rig.host
-    finally(function() older:close() end)
-    rig:script(jobs.HEAD .. 'return { typed "Said", listen("c", { ordered = true, retry = { attempts = 2 } }) }')
-    rig:open()
-    for _, n in ipairs { "x", "y", "z" } do older:emit("Said", { n = n }, { key = n == "z" and "other" or "same" }) end
-    rig.host:fail("c", "Said")
-    rig.host:run { failures = true }
-    assert.equal("z", rig.noted "c")
-    rig.host:advance "1h"
-    rig:run()
-    assert.equal("z x y", rig.noted "c")
-  end)
-
-  it("takes a removed schedule back with a reload of unchanged scripts #wide", function()
-    start(with(schedule("s", 'every = "5m"')))
-    local host = rig.app:start("run", "--workers", "1")
-    finally(function() host:signal "TERM"; host:wait() end)
-    process.wait_until(function() return host:err():find "running" end, 30)
-    rig:query "DELETE FROM MOONTIDE_SCHEDULES"
-    assert.matches("took back schedule 's'", rig.app:ok "reload")
-    assert.equal(1, rig.count "MOONTIDE_SCHEDULES")
-  end)
-
-  it("fires a reverted schedule in the first run if no other host exists", function()
-    start 'typed "Said", listen("a", {})'
-    for _, hour in ipairs { 3, 4, 3 } do
-      rig:script(jobs.HEAD .. "return {" .. with(schedule("s", ('cron = "0 %d * * *"'):format(hour))) .. "}")
-      rig.app:ok("run", "--until-idle")
-    end
-    assert.matches("^0 3 ", rig:value "SELECT timing AS value FROM MOONTIDE_SCHEDULES")
   end)
 
   it("fires once, at the new time, after the rules of its zone have changed", function()
     start(with(schedule("s", 'cron = "0 9 * * *", zone = "Europe/Oslo"')))
-    for _, stored in ipairs { "2026-01-01T07:00:00.000000Z", "2026-01-02T09:00:00.000000Z" } do
+    for day, stored in ipairs { "2026-01-01T07:00:00.000000Z", "2026-01-02T09:00:00.000000Z" } do
       rig:query(("UPDATE MOONTIDE_SCHEDULES SET next_at = '%s'"):format(database:moment(stored)))
       after "7h"
       rig:restart()
       after "1h"
+      assert.equal(("08:00 "):rep(day):sub(1, -2), fired "s")
       after "16h"
     end
     assert.equal("08:00 08:00", fired "s")

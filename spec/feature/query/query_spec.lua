@@ -25,12 +25,9 @@ local FOLLOWS = [[CREATE TABLE IF NOT EXISTS follows (reader VARCHAR(40) NOT NUL
   PRIMARY KEY (reader, author));]]
 
 local QUERIES = HEAD .. [==[
-local function everywhere(sql, sqlite)
-  return { sqlite = sqlite, postgres = sql, mysql = sql, h2 = sql, hsqldb = sql }
-end
 local SLOW = "SELECT count(*) AS n FROM articles a"
 for i = 1, 16 do SLOW = ("%s JOIN articles b%d ON b%d.n + a.n > 0"):format(SLOW, i, i) end
-local slow = everywhere(SLOW, SLOW)
+local slow = { sqlite = SLOW, mysql = SLOW, h2 = SLOW, hsqldb = SLOW }
 slow.postgres = "SELECT 1 AS n FROM pg_sleep(600)" -- it ignores a cancel request while it compiles those joins
 return {
   moontide.query "feed" {
@@ -43,10 +40,8 @@ return {
   },
   moontide.query "typed" {
     args = { ref = t.uuid(), since = t.timestamp(), draft = t.boolean(), least = t.decimal(8, 2) },
-    sql = everywhere([[SELECT draft, written, ref, price, note, state AS extra FROM articles
-        WHERE ref = :ref AND written >= :since AND draft = :draft AND price >= :least]],
-      [[SELECT draft, written, ref, price / 1e2 AS price, note, state AS extra FROM articles
-        WHERE ref = :ref AND written >= :since AND draft = :draft AND price / 1e2 >= :least]]),
+    sql = [[SELECT draft, written, ref, price, note, state AS extra FROM articles
+      WHERE ref = :ref AND written >= :since AND draft = :draft AND price >= :least]],
     fields = { draft = t.boolean(), written = t.timestamp(), ref = t.uuid(), price = t.decimal(8, 2),
       note = t.text { optional = true }, extra = t.record { tags = t.list(t.text()) } },
   },
@@ -188,18 +183,26 @@ dialect.each(function(database)
     it("is tried by a plan and a reload, and cannot write", function()
       -- HSQLDB reports a missing column like a missing table, which the plan does not refuse.
       local nope = database.name == "hsqldb" and "SELECT n FROM articles a nope" or "SELECT nope AS n FROM articles"
-      for sql, problem in pairs { [nope] = "nope",
+      local problems = { [nope] = "nope",
         ["SELECT author FROM articles"] = "no column 'n'",
         ["SELECT n, n FROM articles"] = "several columns",
-        ["WITH a AS (SELECT 1 AS n) DELETE FROM follows"] = "would fail" } do
+        ["WITH a AS (SELECT 1 AS n) DELETE FROM follows"] = "would fail" }
+      local function declare(sql)
         app:write("handlers/q.lua", query(("sql = %q, fields = { n = t.integer() }"):format(sql)))
+      end
+      for sql, problem in pairs(problems) do
+        declare(sql)
         local plan = json.decode(app:moontide("plan", "--json").out)
         assert.same({ false, "query" }, { plan.deployable, plan.changes[1].change }, sql)
         assert.matches(problem, plan.changes[1].message:lower(), 1, true)
-        assert.matches("handlers/q.lua:3: query 'q'", app:fails(1, "query", "q"))
       end
       assert.matches("query 'q' would fail", app:moontide("reload").err)
       refused("q", 404, "unknown-query", "no query is called 'q'")
+      for sql in pairs(problems) do
+        declare(sql)
+        app:ok("reload", "--accept")
+        assert.matches("handlers/q.lua:3: query 'q'", app:fails(1, "query", "q"))
+      end
       app:write("handlers/q.lua", query 'sql = "SELECT n FROM later", fields = { n = t.integer() }')
       assert.equal("not-checked", app:json("plan").changes[1].change)
       app:write("handlers/q.lua", query [[sql = "SELECT count(*) AS n FROM follows WHERE reader = 'ann'",
@@ -234,7 +237,7 @@ dialect.each(function(database)
 end)
 
 dialect.servers(function(database)
-  it("answers a query during a rolling deployment, or asks for another try", function()
+  it("answers a query after a change of its table, and after another host has renamed that", function()
     local function script(name, options)
       return HEAD .. ([[return { moontide.projection %q { %s on_change = "rebuild", fields = { n = t.integer() },
         on = { Set = function() return { n = 1 } end } },
@@ -261,7 +264,7 @@ dialect.servers(function(database)
     local new = http.serve(old)
     process.wait_until(function() return new:get("/v1/queries/all").code == 200 end, 60, "the rename")
     new:stop()
-    assert.same({ [503] = true }, codes())
+    assert.same({ [200] = true }, codes())
   end)
 end)
 

@@ -21,7 +21,7 @@ return {
     ctx:upsert("accounts", { id = event.key }, { balance = p.balance, code = p.amount, ref = p.ref, trap = p.trap })
   end } },
   %s }]]
-local LONG = "123456789012345678901234.5"
+local LONG, COINS = "123456789012345678901234.5", "1000000000.00000001"
 local EVENTS = {
   { "a", "Placed", { amount = "8.00", coins = "10000000.5", rate = "1.000444", n = 1, balance = "7.0", ref = "9",
     trap = 0, tags = { "moon", "tide" } } },
@@ -88,7 +88,7 @@ local RULES = {
     { "SELECT count(*) AS v FROM sales WHERE rate < 1.000444 OR rate > 1.000444", { "1.00" }, own = true },
   },
   ["does not count trailing zeros"] = {
-    { "SELECT coins / 1e8 AS v FROM orders WHERE n < 3 ORDER BY n", { "10000000.50000000", "9000000000.00000000" },
+    { "SELECT coins * 1 AS v FROM orders WHERE n < 3 ORDER BY n", { "10000000.50000000", "9000000000.00000000" },
       type = "fine", own = true },
     { "SELECT coins + 1 AS v FROM orders WHERE n < 3 ORDER BY n", { "10000001.50000000", "9000000001.00000000" },
       type = "fine" },
@@ -96,8 +96,8 @@ local RULES = {
       type = "t.decimal(20, 8)" },
   },
   ["refuses an amount that only looks exact"] = {
-    { "SELECT coins / 1e8 AS v FROM orders WHERE n = 3", "more than 15 digits", type = "fine", own = true },
-    { "SELECT CAST(coins AS REAL) / 1e8 AS v FROM orders WHERE n = 3", "more than 15 digits", type = "fine",
+    { "SELECT coins * 1 AS v FROM orders WHERE n = 3", "more than 15 digits", type = "fine", own = true },
+    { "SELECT CAST(coins AS REAL) AS v FROM orders WHERE n = 3", "more than 15 digits", type = "fine",
       own = true },
     { "SELECT coins + 0.00000001 AS v FROM orders WHERE n = 2", "more than 15 digits", type = "fine" },
     { "SELECT sum(balance) AS v FROM accounts", "more than 15 digits", type = WIDE },
@@ -128,10 +128,16 @@ local RULES = {
     { "SELECT code AS v FROM accounts WHERE balance < :least ORDER BY code", { "130.40", "8.00" }, type = TEXT,
       args = { least = "50" } },
   },
-  ["refuses a stored integer from a view"] = {
-    { "SELECT amount + 0.5 AS v FROM prices", "gets orders.amount undivided" },
-    { "SELECT p.amount AS v FROM prices p, orders", "gets orders.amount undivided" },
-    { "SELECT o.amount AS v FROM prices p, orders o WHERE p.amount = 800 AND o.n = 1", { "8.00" } },
+  ["reads a decimal's value from a view"] = {
+    { "SELECT amount + 0.5 AS v FROM prices ORDER BY id", { "8.50", "130.90", "1.00" } },
+    { "SELECT o.amount AS v FROM prices p, orders o WHERE p.amount = 8 AND o.n = 1", { "8.00" } },
+  },
+  ["keeps all 18 digits of a keyed projection's decimal"] = {
+    { "SELECT coins AS v FROM orders WHERE coins > 1000000000 AND n = 3", { COINS }, type = "fine" },
+    { "SELECT coins AS v FROM (SELECT * FROM orders) WHERE n = 3", { COINS }, type = "fine" },
+    { "SELECT coins AS v FROM orders JOIN orders o USING (coins) WHERE o.n = 3", { COINS }, type = "fine" },
+    { "SELECT o.coins AS v FROM sales LEFT JOIN orders o USING (amount) WHERE o.n = 3", { COINS }, type = "fine" },
+    { "SELECT (SELECT coins FROM sales) AS v FROM orders WHERE n = 3", { COINS }, type = "fine", own = true },
   },
 }
 

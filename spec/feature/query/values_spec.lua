@@ -127,7 +127,7 @@ dialect.only("mysql", function(database)
 end)
 
 dialect.only("sqlite", function(database)
-  local LONG, UNDIVIDED = "more than 15 digits", "gets orders.net undivided"
+  local LONG, DIVIDED = "more than 15 digits", "remove the division"
   check(database, {
     { "SELECT round(yen / 2) AS v FROM fortunes WHERE read_model_id = '15'", { "3" }, type = "t.decimal(18, 0)" },
     { "SELECT yen / 2 AS v FROM fortunes ORDER BY 1", { "2", "50000000000000001" }, type = WHOLE },
@@ -152,24 +152,21 @@ dialect.only("sqlite", function(database)
   local RECORD = "t.record { cents = t.integer(), net = money }"
   check(database, {
     own = true,
-    { "SELECT net AS v FROM orders", UNDIVIDED },
-    { "SELECT COALESCE(sum(o.net * o.n), 0) v FROM orders o WHERE n > :n", UNDIVIDED },
-    { "SELECT tax / 1e2 + net AS v FROM orders", UNDIVIDED },
-    { "SELECT * FROM (SELECT round(avg(CASE WHEN n > 1 THEN net END), 2) AS v FROM orders)", UNDIVIDED },
-    { "SELECT (SELECT max(net) FROM orders) AS v", UNDIVIDED },
-    { "SELECT json_object('cents', tax, 'net', net) AS v FROM orders", UNDIVIDED, type = RECORD },
-    { "SELECT worth / 1e2 AS v FROM fortunes", LONG },
-    { "SELECT json_object('cents', net, 'net', net / 1e2) AS v FROM orders WHERE n = 1",
+    { "SELECT net AS v FROM orders ORDER BY net", { "0.70", "4.50", "61.70" } },
+    { "SELECT COALESCE(sum(o.net * o.n), 0) v FROM orders o WHERE n > :n", { "125.50" }, args = { n = 1 } },
+    { "SELECT (SELECT max(worth) FROM fortunes) AS v", { "1000000000000000.01" } },
+    { "SELECT net AS v FROM orders WHERE net > :least", { "61.70" }, args = { least = "4.50" } },
+    { "SELECT json_object('cents', net__units, 'net', net) AS v FROM orders WHERE n = 1",
       { { cents = 450, net = "4.50" } }, type = RECORD },
-    { "SELECT net AS v FROM orders WHERE net > 5000", { 6170 }, type = INTEGER },
-    { "SELECT max(net) AS v FROM orders", { "6170" }, type = "t.decimal(12, 0)" },
-    { "SELECT sum(net) AS v FROM (SELECT net / 1e2 AS net FROM orders)", { "66.90" } },
-    { "SELECT v * 0.01 AS v FROM (SELECT sum(net) AS v FROM orders)", { "66.90" } },
-    { "SELECT max(net * n) AS v FROM (SELECT net, 0.01 AS n FROM orders)", { "61.70" } },
-    { "SELECT sum(net > 100) + count(net) + max(CASE WHEN net THEN n END) AS v FROM orders", { "8.00" } },
-    { "SELECT printf('%d.%02d', max(worth) / 100, max(worth) % 100) AS v FROM fortunes", { "1000000000000000.01" } },
-    { "SELECT max(net) / 1e2 AS v FROM orders", { "61.700000000000000000" }, type = "t.decimal(30, 18)" },
-    { "SELECT sum(o1.net / 1e2 * 3) AS v FROM " .. TIMES_19683 .. "fortunes", { "2633585.40" } },
+    { "SELECT sum(net) OVER (ORDER BY net RANGE 3.8 PRECEDING) AS v FROM orders", { "0.70", "5.20", "61.70" } },
+    { "SELECT worth + 0 AS v FROM fortunes", LONG },
+    { "SELECT max(net) AS v FROM orders", { "61.700000000000000000" }, type = "t.decimal(30, 18)" },
+    { "SELECT sum(o1.net * 3) AS v FROM " .. TIMES_19683 .. "fortunes", { "2633585.40" } },
+    { "SELECT net / 1e2 AS v FROM orders", DIVIDED },
+    { "SELECT sum(net) / 1E2 AS v FROM orders", DIVIDED },
+    { "SELECT count(*) AS v FROM orders WHERE n * net / 1e2 > 1", DIVIDED },
+    { "SELECT sum(net__units) / 1e2 AS v FROM orders", { "66.90" } },
+    { "SELECT net * 20 / 100 AS v FROM orders WHERE n = 1", { "0.90" } },
   })
 
   it("fails only the spec that runs a query of another database", function()

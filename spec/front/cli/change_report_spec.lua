@@ -1,5 +1,5 @@
 -- What the tools say about changed projections.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -75,70 +75,21 @@ dialect.each(function(database)
         assert.not_matches("note:", app:ok(unpack(words)))
       end)
 
-      it(command .. " says that it waits for a reload only if the hosts have other scripts #wide", function()
-        app:configure "partitions = 2, reload = { watch = false }"
+      it(command .. " deploys changed fields to a running host #wide", function()
         local host = await.running(app, "run", "--workers", "1")
         finally(function() host:stop() end)
-        process.wait_until(function() return #app:json "status".consumers[1].owners > 0 end, 30, "the leases")
         declare("total = t.text()", "s.total = 'x'")
-        assert.matches("\nnote: the running hosts have other scripts, so the rebuild waits for `moontide reload`\n$",
-          app:ok(unpack(words)))
-        app:ok "reload"
-        assert.is_nil(app:json("rebuild", "p", "--restart", words[3]).needs_reload)
+        assert.not_matches("note:", app:ok(unpack(words)))
+        await.state(host, "the rebuilt row", function()
+          return select(2, pcall(app.db.value, app.db, "SELECT total FROM p")) == "x"
+        end)
       end)
     end
 
-    -- Leaves an old host beside a new one that runs the projection, and restores the old scripts.
-    local function roll_out_and_revert()
-      app:configure 'partitions = 2, reload = { watch = false }, lease = { heartbeat = "200ms", rebalance = "200ms" }'
-      local old = await.running(app, "run", "--workers", "1")
-      number(2)
-      local new = await.running(app, "run", "--workers", "1")
-      await.logged(old, "from a later deployment")
-      app:ok("rebuild", "p", "--wait")
-      assert.equal("2", app.db:value "SELECT n FROM p")
-      number(1)
-      return old, new
-    end
-
-    for scripts, edited in pairs { ["its scripts"] = false, ["its projection"] = true } do
-      it("rebuild promises no wait if an old host beside the new one has " .. scripts .. " #wide", function()
-        local old = roll_out_and_revert()
-        if edited then
-          app:write("handlers/l.lua",
-            'return require("moontide").listener "l" { start = "now", on = { Never = function() end } }')
-        end
-        assert.not_matches("note:", app:ok("rebuild", "p"))
-        await.value(old, app.db, "SELECT n FROM p", 1)
-      end)
-    end
-
-    it("rebuild promises no wait if the only recorded host has its scripts #wide", function()
-      local old = roll_out_and_revert()
-      -- A host keeps running if it cannot write its record.
-      local records = " FROM SCRIPT_VERSIONS WHERE seen_at IS NOT NULL"
-      await.value(old, app.db, "SELECT count(*)" .. records, 2)
-      app.db:execute(("DELETE FROM SCRIPT_VERSIONS WHERE id = '%s'"):format(app.db:value("SELECT id" .. records
-        .. " ORDER BY loaded_at DESC LIMIT 1")))
-      assert.not_matches("note:", app:ok("rebuild", "p"))
-      await.value(old, app.db, "SELECT n FROM p", 1)
-    end)
-
-    it("rebuild waits for a reload again after the old host has stopped #wide", function()
-      local old, new = roll_out_and_revert()
-      old:signal "TERM"
-      assert.equal(0, old:wait(60).code, old:err())
-      assert.matches("the rebuild waits for `moontide reload`", app:ok("rebuild", "p"))
-      await.problem(new, "p")
-      assert.equal("2", app.db:value "SELECT n FROM p")
-      app:ok "reload"
-      await.value(new, app.db, "SELECT n FROM p", 1)
-    end)
-
-    it("rebuild knows the former event types after a host has started with the new scripts", function()
+    it("rebuild knows the former event types after a start has refused the new scripts", function()
       handle_more()
-      app:moontide("run", "--until-idle", "--workers", "0")
-      assert.equal("HALTED", application.json.decode(app:moontide("status", "--json").out).consumers[1].state)
+      number(3)
+      app:fails(3, "run", "--until-idle", "--workers", "0")
       assert.same({ "Fix", "Undo" }, { unpack(app:json("rebuild", "p").dropped_types) })
     end)
 
@@ -146,7 +97,7 @@ dialect.each(function(database)
       number("e.payload.missing + 1", 'on_error = "dead_letter", retry = { attempts = 1 },')
       local host = app:start("run", "--workers", "0")
       finally(function() host:stop() end)
-      assert.matches("1 message has failed", app:fails(1, "rebuild", "p", "--wait"))
+      assert.matches("1 message has failed", app:fails(1, "rebuild", "p", "--in-place", "--wait"))
     end)
 
     it("read filters by the old fields until the switch, which a repeat does not undo #wide", function()

@@ -229,7 +229,8 @@ dialect.each(function(database)
       folder:write("handlers/orders.lua", "return {")
       local code, out = folder:run "status"
       assert.equal(0, code)
-      assert.matches("problem: the scripts cannot be loaded: handlers/orders.lua:1", out)
+      assert.matches("orders +RUNNING", out)
+      assert.matches("these files do not load", out)
       assert.equal(78, (folder:run("run", "--until-idle")))
     end)
 

@@ -35,7 +35,7 @@ dialect.servers(function(database)
 
     for _, cut in ipairs { "before", "after" } do
       it(cut .. " its COMMIT has one effect when it is given again under its id", function()
-        local proxied = proxy.start(app, { cut = cut })
+        local proxied = proxy.start(app, { cut = cut, like = "*" })
         local first = app:moontide("--json", "--database", proxied.url, unpack(WORDS))
         assert.is_true(proxied:has_cut())
         local again = app:json(unpack(WORDS))
@@ -54,7 +54,7 @@ dialect.servers(function(database)
 
       it(cut .. " its COMMIT gives a rejection again, too", function()
         local words = { "command", "bank.account", "A-1", "withdraw", "--id", ID }
-        local proxied = proxy.start(app, { cut = cut })
+        local proxied = proxy.start(app, { cut = cut, like = "*" })
         app:moontide("--database", proxied.url, unpack(words))
         assert.is_true(proxied:has_cut())
         local again = application.json.decode(app:expect(3, "--json", unpack(words)).out)

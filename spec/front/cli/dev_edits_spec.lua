@@ -33,11 +33,11 @@ local FILES = {
 
 -- Each has a text of its output, and a file with replacements, new files, or a shell command.
 local EDITS = {
-  { "need `moontide rebuild orders`", ORDERS, "paid = t.boolean(),", "paid = t.boolean(), n = t.integer(),",
+  { "rebuilding projection orders", ORDERS, "paid = t.boolean(),", "paid = t.boolean(), n = t.integer(),",
     "cents = 0,", "cents = 0, n = 1," },
   { "rebuilding projection orders", ORDERS, "n = t.integer()", "n = t.text()", "n = 1", 'n = "one"' },
   { "rebuilding projection orders", ORDERS, "n = t.text()", "tag = t.text()", 'n = "one"', 'tag = "one"' },
-  { "keep the old rows", ORDERS, "+ event.payload.cents", "+ 2 * event.payload.cents" },
+  { "rebuilding projection orders", ORDERS, "+ event.payload.cents", "+ 2 * event.payload.cents" },
   { "rebuilding projection orders", ORDERS, '"order.Cancelled"', '"order.Lost"' },
   { "added projection sales", add = { SQL, SALES } },
   { "a migration for sales.sql", SQL, "cents BIGINT", "cents BIGINT, n BIGINT DEFAULT 0" },

@@ -209,8 +209,7 @@ dialect.only("sqlite", function(database)
       dev:ok("emit", { stdin = '{"type":"Asked","payload":{"a":2}}' })
       dev:await "  listener toils\n"
       assert.same({}, dev:json("status").problems)
-      edit('"toils"', '"works"')
-      assert.not_matches("got no jobs", dev:ok "status")
+      assert.not_matches("has no handler", dev:ok "status")
       dev:stop()
     end)
 

@@ -1,6 +1,6 @@
 -- `moontide dev` prints only committed changes, and errors before advice.
 -- Tags: #wide #asan
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local dialect = require "spec.support.dialect"
 local start = require "spec.support.dev"
 

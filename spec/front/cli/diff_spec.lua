@@ -102,7 +102,7 @@ dialect.each(function(database)
       pay "a=1 b=2"
       assert.same({ 0, 2, 0, 0 }, counts(diff(2)))
       app:ok("run", "--until-idle")
-      app:ok("rebuild", "totals")
+      app:ok("rebuild", "totals", "--in-place")
       assert.matches("being rebuilt", app:fails(3, "diff", "totals"))
       assert.matches("no script declares", app:fails(64, "diff", "nothing"))
     end)

@@ -1,5 +1,5 @@
 -- `moontide explain`, and the codes at the end of messages.
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local json = require("moontide").json
 local await = require "spec.support.await"
 local folder = require "spec.support.folder"
@@ -30,7 +30,7 @@ local function failure_classes(source)
   end
   for call in source:gmatch "failure_set(%b())" do take(arguments(call)[3]) end
   for call in source:gmatch "failure_of_statement(%b())" do take(arguments(call)[2]) end
-  for _, pattern in ipairs { "#define [%u_]*CLASS +([^\n]*)", "[ *.]class = ([^;]*);",
+  for _, pattern in ipairs { "#define [%u_]*CLASS +([^\n]*)", "#define FAILURE_%u+ ([^\n]*)", "[ *.]class = ([^;]*);",
     "sizeof%([%w>.-]*class%),([^;]*);", "\nconst char %*[%l_]+_class%b()%s*(%b{})" } do
     for text in source:gmatch(pattern) do take(text) end
   end
@@ -103,13 +103,13 @@ describe("moontide explain", function()
     end
   end)
 
-  it("prints the cause, the risk and the remedy, and the verdicts of a finding", function()
+  it("prints the cause, the risk and the remedy, and the verdict of a finding", function()
     assert.matches("^plan/table\n  A projection's table [^\n]*\n"
-      .. "  Verdicts: `refuse` at a start, `refuse` at a reload%.\n\nCause\n  %u.*\nRisk\n  %u.*"
+      .. "  Verdict: `refuse`%.\n\nCause\n  %u.*\nRisk\n  %u.*"
       .. "\nRemedy\n  Run `moontide rebuild NAME`.*operate/rebuilding%.md%.\n$", explain "plan/table")
-    assert.not_matches("Verdicts", explain "status/halted")
+    assert.not_matches("Verdict", explain "status/halted")
     local step = explained("plan/step")[1]
-    assert.same({ "halt", "accept" }, { step.start, step.reload })
+    assert.same({ "accept", "accept" }, { step.start, step.reload })
   end)
 
   it("wraps each explanation within 80 columns", function()
@@ -128,14 +128,14 @@ describe("moontide explain", function()
   it("takes a name alone, several codes, brackets, and either separator", function()
     assert.same({ "plan/table", "status/table" }, names "table")
     assert.same({ "failure/late", "plan/key" }, names("late", "plan/key"))
-    assert.same({ "plan/uneven" }, names "[plan/uneven]")
+    assert.same({ "plan/stranded" }, names "[plan/stranded]")
     assert.same({ "status/dead_letters", "plan/key-code" }, names("dead-letters", "plan/key_code"))
   end)
 
   it("refuses an unknown code, and suggests the near ones", function()
     for word, message in pairs {
-      ["plan/unevn"] = "unknown code 'plan/unevn'; did you mean plan/uneven? `moontide explain` lists all codes",
-      ["status/uneven"] = "did you mean plan/uneven?",
+      ["plan/strandd"] = "unknown code 'plan/strandd'; did you mean plan/stranded? `moontide explain` lists all codes",
+      ["status/stranded"] = "did you mean plan/stranded?",
       inbox = "did you mean status/inbox_unavailable or status/inbox_gaps or status/inbox_dead_letters?",
       xyzzy = "unknown code 'xyzzy'; `moontide explain` lists all codes",
       ["/"] = "unknown code '/'; `moontide",
@@ -214,6 +214,7 @@ describe("the code of a message", function()
 
   it("ends a refusal that a worker has reported #wide", function()
     write("euros", "mails")
+    app:exec("sqlite3", "moontide.db", "DELETE FROM MOONTIDE_RELEASES") -- or the host would run that release
     assert.matches("\nmoontide: [^\n]+ %[plan/table%] %(see `moontide explain plan/table`%)\n$",
       "\n" .. app:fails(78, "run", "--workers", "1"))
     assert.not_matches("plan/table", app:fails(78, "run", "--workers", "1", "--json"))
@@ -232,7 +233,8 @@ describe("the code of a message", function()
 
   it("is a field of a deployment's warning in the log", function()
     write("cents", "letters")
-    assert.matches("code=plan/likely-rename", app:moontide("run", "--until-idle").err, 1, true)
+    app:ok("deploy", "--accept")
+    assert.matches("code=plan/removed", app:moontide("run", "--until-idle").err, 1, true)
   end)
 
   it("ends the reason of a failed message", function()

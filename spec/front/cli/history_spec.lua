@@ -103,7 +103,6 @@ dialect.each(function(database)
         put { { "A", { n = n } } }
         rig:run()
       end
-      rig:query "DELETE FROM CONSUMER_SKIPPED_MESSAGES"
       assert.same({ "1 failed", "2 failed", "3 created total >4" }, brief(history "A"))
     end)
 
@@ -120,7 +119,6 @@ dialect.each(function(database)
     it("continues after a failure, even of a query, and lets no query write #slow", function()
       start('on_error = "skip",', { { "A", { n = 1 } }, { "A", { n = 2, bad = true } },
         { "A", { n = 4, sql = "SELECT * FROM missing" } }, { "A", { n = 8, sql = "SELECT 1" } } })
-      rig:query "DELETE FROM CONSUMER_SKIPPED_MESSAGES" -- as the host does once it has passed them
       put { { "A", { n = 16, sql = "DELETE FROM sums RETURNING read_model_id" } } }
       assert.same({ "1 created total >1", "2 failed", "3 failed", "4 changed total 1>9", "5 failed pending" },
         brief(history "A"))
@@ -225,6 +223,7 @@ dialect.each(function(database)
     it("reports changed scripts, and a stored row that differs #slow", function()
       start("", { { "A", { n = 1 } } })
       rig:script("return " .. SUMS:format(""):gsub("total or 0", "total or 100"))
+      rig:reload()
       local result = rig.app:expect(0, "read", "sums", "A", "--at", "1")
       assert.matches("101", result.out)
       assert.matches("scripts have changed.*stored read model differs", result.err)

@@ -572,8 +572,7 @@ dialect.servers(function(database)
         world.value "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET status = 'DEAD_LETTER', failure_count = 1"
         for _, case in ipairs(verbs) do
           local wanted, words = case[1], { unpack(case, 2) }
-          -- On MariaDB and MySQL, the first COMMIT ends the query for the mark of a moved database.
-          local proxied = proxy.start(world.app, { cut = cut, nth = database.name == "mysql" and 2 or 1 })
+          local proxied = proxy.start(world.app, { cut = cut, like = "*" })
           local text = world.app:fails(69, "--database", proxied.url, unpack(words))
           assert.is_true(proxied:has_cut())
           assert.matches("it is safe to run the command again", text, 1, true)

@@ -11,7 +11,7 @@ local WAIT = 30 -- seconds; allows for a busy machine
 
 local TOTALS = [[
 local moontide = require "moontide"
-return moontide.projection "totals" { %s
+return moontide.projection "totals" { on_change = "continue", %s
   initial = function() return { total = 0 } end,
   on = { ["spec.Added"] = function(state, event) state.total = state.total + %s event.payload.by end } }
 ]]
@@ -73,7 +73,7 @@ dialect.each(function(database)
     end
 
     it("takes a saved file, however an editor saves it", function()
-      start()
+      start "--watch"
       add(1)
       becomes(1)
       app:write("handlers/totals.lua", totals "10 *") -- in place
@@ -94,12 +94,12 @@ dialect.each(function(database)
       stop()
     end)
 
-    for _, setting in ipairs { "watch = false", 'settle = "1h"' } do
+    for _, setting in ipairs { "watch = false", 'watch = true, settle = "1h"' } do
       it(("with reload.%s takes a deployment whole, on request"):format(setting), function()
         app:configure(("partitions = 6, reload = { %s }"):format(setting))
         start()
         app:write("handlers/totals.lua", totals "10 *")
-        process.pause(600) -- long enough for the default settings to reload
+        process.pause(600) -- long enough for the default settle time
         add(1)
         becomes(1)
         app:write("handlers/other.lua", (totals():gsub('"totals"', '"other"')))
@@ -111,15 +111,14 @@ dialect.each(function(database)
       end)
     end
 
-    it("fills a field that was added or changed, after rebuild and reload", function()
+    it("fills a field that was added or changed, after a rebuild", function()
       start()
       add(7)
       becomes(7)
       for _, field in ipairs { { "integer", "7", "7" }, { "text", '"007"', "007" } } do
         local script = totals(nil, ("fields = { code = moontide.types.%s() },"):format(field[1]))
         app:write("handlers/totals.lua", (script:gsub("total = 0", "%0, code = " .. field[2])))
-        app:ok("rebuild", "totals")
-        app:ok "reload"
+        app:ok("rebuild", "totals", "--in-place")
         wait(function() return app.db:value "SELECT code FROM totals" == field[3] end, "the field " .. field[1])
       end
       stop()
@@ -166,15 +165,15 @@ dialect.each(function(database)
     end)
 
     it("keeps the running version when a save is invalid, and reports the location", function()
-      start()
+      start "--watch"
       app:write("handlers/totals.lua", totals() .. "end")
       logged "handlers/totals.lua:5: '<eof>' expected near 'end'"
       assert.matches("handlers/totals.lua:5: '<eof>'", app:fails(78, "reload"), 1, true)
       add(1)
       becomes(1)
       app:write("handlers/totals.lua", totals("10 *", "key = function(event) return event.key:lower() end,"))
-      logged "would be halted with DECLARATION_CHANGED"
-      assert.matches("totals.lua:2: projection 'totals' would be halted", app:fails(3, "reload"), 1, true)
+      logged "projection 'totals' cannot continue"
+      assert.matches("totals.lua:2: projection 'totals' cannot continue", app:fails(3, "reload"), 1, true)
       add(1)
       becomes(2)
       assert.matches("is live: handlers/totals.lua changed", app:ok("reload", "--accept"), 1, true)
@@ -185,7 +184,7 @@ dialect.each(function(database)
 
     it("logs every invalid save and every new error, however many came before", function()
       app:configure 'partitions = 6, retry = { attempts = 1 }, on_error = "dead_letter"'
-      start()
+      start "--watch"
       for n = 1, 8 do
         app:write("handlers/totals.lua", totals() .. "wrong" .. n)
         logged("near 'wrong" .. n .. "'")
@@ -217,7 +216,7 @@ dialect.each(function(database)
 
     it("survives a file that loops or exits while it is loaded", function()
       app:configure 'partitions = 6, grants = { "os" }, limits = { time = "500ms" }'
-      start()
+      start "--watch"
       app:write("handlers/totals.lua", "while true do end")
       logged "handlers/totals.lua:1"
       app:write("handlers/totals.lua", "os.exit(0)")
@@ -230,7 +229,7 @@ dialect.each(function(database)
     end)
 
     it("takes many files that are saved at once as one version, and new folders", function()
-      start()
+      start "--watch"
       for i = 1, 30 do
         app:write(("new/lib/deep/m%d.lua"):format(i), "return " .. i)
         app:write(("new/p%d.lua"):format(i), ([[local moontide = require "moontide"
@@ -256,7 +255,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
           initial = function() return {} end, commands = { touch = function() return {} end }, apply = {} }
         return { seen, thing }]]
       app:write("handlers/kinds.lua", kinds:format "")
-      start()
+      start "--watch"
       add()
       becomes(1)
       app:write("handlers/kinds.lua", kinds:format 'ctx.log.info("seen " .. event.position)')
@@ -267,18 +266,17 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       stop()
     end)
 
-    it("shows the running and the refused version in status, until the refusal is obsolete", function()
+    it("shows the running version and a refusal in status, until the refusal is obsolete", function()
       local function scripts()
-        local found = app:json "status"
+        local status = app:moontide("--config", "writer/moontide.conf.lua", "status", "--json")
+        local found = application.json.decode(status.out)
         return found.scripts[1] or {}, table.concat(found.problems, "\n")
       end
 
-      start()
-      wait(function() return scripts().changes == "handlers/totals.lua added; projection 'totals' added" end,
-        "the start")
+      start "--watch"
       local first = scripts().version
       app:write("handlers/totals.lua", totals "10 *")
-      wait(function() return scripts().changes == "handlers/totals.lua changed; projection 'totals' changed" end, "it")
+      reloads(1)
       local second = scripts()
       assert.not_equal(first, second.version)
       app:write("handlers/totals.lua", totals() .. "end")
@@ -287,7 +285,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       end, "the refusal")
       local now, problems = scripts()
       assert.equal(second.version, now.version)
-      assert.matches("refused the saved scripts and is still running version", problems, 1, true)
+      assert.matches("were refused, so release %S+ stays current", problems)
       app:write("handlers/totals.lua", totals "10 *")
       wait(function() return type(scripts().error) ~= "string" end, "the end of that")
       stop()
@@ -295,22 +293,23 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
     end)
 
     it("answers SIGHUP, reports unchanged scripts, and says that a new configuration needs a restart", function()
-      start()
+      start "--watch"
       host:signal "HUP"
       logged "the scripts are unchanged"
       app:configure "partitions = 6, batch = 7"
-      logged "moontide.conf.lua has changed: a reload covers only scripts, so restart the host"
+      logged "moontide.conf.lua has changed"
       assert.matches("nothing has changed", app:ok "reload", 1, true)
-      app:write("moontide.conf.lua", "return {") -- reloaded with the old configuration
+      app:write("moontide.conf.lua", "return {")
       app:write("handlers/totals.lua", totals "10 *")
-      reloads(1)
+      logged "keeps running: " -- a release holds some of the configuration
       app:configure "partitions = 6"
+      reloads(1)
       stop()
       assert.matches("no host of this application runs", app:fails(69, "reload"), 1, true)
     end)
 
     it("keeps running without its scripts folder, and can still start a worker", function()
-      start()
+      start "--watch"
       app:exec("mv", "handlers", "aside")
       logged "the scripts folder"
       host:signal "HUP"
@@ -325,8 +324,19 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       stop()
     end)
 
-    it("gets an answer from each host of the application", function()
+    it("logs its own reload once, and not also as a switch", function()
       start()
+      app:write("handlers/totals.lua", totals "10 *")
+      await.value(host, app.db, "SELECT count(*) FROM MOONTIDE_WORKERS", workers)
+      assert.matches("is live", app:ok "reload", 1, true)
+      add(1)
+      becomes(10)
+      assert.same({ 1, 0 }, { await.lines(host, "reloaded the scripts"), await.lines(host, "switched to release") })
+      stop()
+    end)
+
+    it("gets an answer from each host of the application", function()
+      start "--watch"
       local second = await.running(app, "run", "--workers", "1")
       app:write("handlers/totals.lua", totals "10 *")
       local answers = app:json "reload"
@@ -342,7 +352,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
     local VERSION = [[
 local moontide = require "moontide"
 local VERSION = %d
-return moontide.sql_projection "kept" { tables = "sql/kept.sql",
+return moontide.sql_projection "kept" { on_change = "continue", tables = "sql/kept.sql",
   on = { ["spec.Put"] = function(event, ctx)
     ctx:execute('INSERT INTO kept (position, "key", version, page) VALUES (?, ?, ?, ?)',
       event.position, ctx.key, VERSION, require("lib.page"))

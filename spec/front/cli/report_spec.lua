@@ -106,7 +106,7 @@ dialect.each(function(database)
       assert.equal("halt", orders.on_error)
       assert.same({ attempts = 1, delay = 1, factor = 2, max_delay = 300, jitter = 0.2 }, orders.retry)
       assert.is_false(by_name.days.resettable)
-      assert.equal("halt", orders.on_change)
+      assert.equal("follow", orders.on_change)
       assert.equal(1, orders.revision)
       assert.same({ "code", "key", "shape", "sources" }, keys(orders.fingerprint))
       for part, hash in pairs(orders.fingerprint) do
@@ -613,6 +613,10 @@ return moontide.projection "doors" {
       fill_and_run()
       app:write("handlers/orders.lua", "return {")
       local found = app:json "status"
+      assert.same({}, found.problems)
+      assert.matches("these files do not load", found.notes[1], 1, true)
+      app.db:execute "DELETE FROM MOONTIDE_RELEASES"
+      found = app:json "status"
       assert.matches("the scripts cannot be loaded: handlers/orders.lua:1", found.problems[1], 1, true)
       assert.equal(7, found.topics[1].mark)
     end)
@@ -633,7 +637,8 @@ return moontide.projection "doors" {
     it("counts a message applied after a restart, in the singular", function()
       app:append { order("O-7", "Broken") }
       app:fails(1, "run", "--until-idle")
-      app:write("handlers/orders.lua", (HANDLERS["orders.lua"]:gsub("error%b()", "state.paid = true")))
+      local fixed = HANDLERS["orders.lua"]:gsub("error%b()", "state.paid = true")
+      app:write("handlers/orders.lua", (fixed:gsub('projection "orders" {', '%0 on_change = "continue",')))
       assert.matches("^applied 1 message in ", app:moontide("run", "--until-idle").err)
       assert.equal(0, app:json("run", "--until-idle").applied)
     end)

@@ -1,5 +1,5 @@
 -- Tags: #wide
-local application = require "spec.support.application"
+local application = require("spec.support.application").continuing
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -226,6 +226,7 @@ dialect.each(function(database)
     it("has nothing to do without events and without declarations", function()
       assert.equal(0, app:json("run", "--until-idle").applied)
       app:exec("rm", "handlers/ledger.lua")
+      app:ok("deploy", "--accept")
       assert.equal(0, app:json("run", "--until-idle").applied)
     end)
   end)

@@ -68,8 +68,8 @@ dialect.each(function(database)
       fail "Ada"
       fail "Bob"
       rig:script((HANDLERS:gsub("local function job", "\n%0")))
-      rig.app:ok("inbox", "retry", "--all")
       rig:reload()
+      rig.app:ok("inbox", "retry", "--all")
       for _, subject in ipairs { "jobs", "deadlines" } do rig.host:call(subject .. ".retry", { all = true }) end
       rig:run()
       assert.same({ trace(5), trace(6), trace(7) }, traces "Ada")

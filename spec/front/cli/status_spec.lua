@@ -140,7 +140,7 @@ dialect.each(function(database)
       put { { "A" }, { "B" }, { "A" } }
       app:ok("run", "--until-idle")
       assert.equal(NULL, consumer("notes").replay)
-      app:ok("rebuild", "notes")
+      app:ok("rebuild", "notes", "--in-place")
       local found = app:json("status", "notes")
       assert.same({ position = 0, through = 3, percent = 0, seconds_left = NULL },
         found.consumers[1].replay)
@@ -161,7 +161,7 @@ dialect.each(function(database)
       for i = 1, 3000 do list[i] = { "k" .. i % 7 } end
       put(list)
       app:ok("run", "--until-idle", { env = { MOONTIDE_BATCH = "500" } })
-      app:ok("rebuild", "notes")
+      app:ok("rebuild", "notes", "--in-place")
       local host = app:start "run"
       local notes
       process.wait_until(function()

@@ -42,6 +42,27 @@ dialect.each(function(database)
       app:ok("test", { env = { DATABASE_URL = app.db.url } })
     end
 
+    it("runs other scripts, and keys with other settings, on a database that it has used", function()
+      local function keyed(name)
+        return ([[local m = require "moontide"
+          local prefix = assert(m.config.%s)
+          return m.projection %q { key = function(e) return prefix .. e.key end,
+            on = { ["member.Came"] = function(state) state.came = true end } }]]):format(name, name)
+      end
+      app:write("first/a.lua", keyed "first")
+      app:write("second/a.lua", keyed "second")
+      passes [[it("replaces them", function()
+        local url = testing.database()
+        local host = testing.host { database = url, scripts = "first", config = { first = "1-" } }
+        host:append("member", "A", { came })
+        host:close()
+        host = testing.host { database = url, scripts = "second", config = { second = "2-" } }
+        host:run()
+        assert.same({ came = true }, host:read("second", "2-A"))
+        host:close()
+      end)]]
+    end)
+
     it("reports an invalid call at the spec's line", function()
       passes [[it("is told", function()
         local host = testing.host { database = testing.database() }

@@ -31,6 +31,7 @@ dialect.each(function(database)
     local function rename()
       app:write("handlers/order.lua", SAGA:format "orders")
       app:write("handlers/counts.lua", COUNTS:format "totals")
+      app:ok("deploy", "--accept")
     end
 
     local RENAMED = "; if it was renamed, set renamed_from, because a new name starts a new consumer; to remove "
@@ -61,8 +62,7 @@ dialect.each(function(database)
             "counts", word), 1, true)
         end
       end
-      app:write("handlers/counts.lua", COUNTS:format "counts")
-      app:write("handlers/order.lua", SAGA:format "order")
+      app:ok("rollback", "--accept")
       app:ok("rebuild", "counts", "--cancel")
     end)
 
@@ -70,21 +70,22 @@ dialect.each(function(database)
       assert.is_nil(app:moontide("run", "--until-idle").err:find("no script", 1, true))
       rename()
       local err = app:moontide("run", "--until-idle").err
-      local known = "%s is registered in the database, but no script of this host declares it: it does not run here"
+      local known = "%s is registered in the database, but no script declares it: it does not run"
       assert.matches(known:format "saga 'order'" .. SAGA_REST, err, 1, true)
       assert.matches(known:format "projection 'counts'" .. COUNTS_REST, err, 1, true)
-      assert.equal(2, select(2, err:gsub("no script of this host", "")))
+      assert.equal(2, select(2, err:gsub("no script declares", "")))
     end)
 
     it("is logged by a host with workers at startup, and when a reload removes the declaration #wide", function()
       app:configure("partitions = 4, workers = " .. (database.one_writer and 1 or 2))
       local host = await.running(app, "run")
       local function said(times)
-        process.wait_until(function() return select(2, host:err():gsub("no script of this host", "")) == times end, 60,
+        process.wait_until(function() return select(2, host:err():gsub("no script declares", "")) == times end, 60,
           function() return host:err() end)
       end
       assert.matches("running 2 consumers", host:err(), 1, true)
       app:write("handlers/counts.lua", COUNTS:format "totals")
+      app:ok "reload"
       said(1)
       host:signal "TERM"
       assert.equal(0, host:wait(60).code, host:err())

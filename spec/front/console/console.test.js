@@ -23,6 +23,8 @@ await scenario("dead letters lead to their script line, and drain after a fix", 
   await see(page, "1 deleted");
   await page.waitForURL(/key=drum/);
 
+  // A rebuild would apply the dead letters by itself.
+  host.edit('on_error = "dead_letter"', 'on_error = "dead_letter", on_change = "continue"');
   host.edit("book = 7", "kite = 10, book = 7");
   await reload(page, host);
   await host.open("dead-letters");
@@ -82,8 +84,8 @@ await scenario("a projection can be paused, resumed and rebuilt with visible pro
   await press(page, "Resume");
   await until(async () => await tax() === 140);
 
-  // A halt holds the replay, so that its progress can be observed.
-  host.edit('on_error = "dead_letter"', 'on_error = "halt"');
+  // A halt holds the replay in place, so that its progress can be observed.
+  host.edit('on_error = "dead_letter"', 'on_error = "halt", on_change = "rebuild"');
   host.edit("tea = 7", "tea = nil");
   await reload(page, host);
   await host.open("consumers", { name: "tax-by-item" });

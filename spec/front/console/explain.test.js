@@ -30,7 +30,7 @@ await scenario("a problem, a note and a failure open the explanations of the sub
   await page.goto(url);
   await region(page, "Problems").getByText("is halted:").click();
   await explains(region(page, "Problems"), "status/halted", "a message has used all its attempts");
-  await explains(region(page, "Notes"), "plan/source-warning", "Verdict at a reload");
+  await explains(region(page, "Notes"), "plan/source-warning", "Verdict");
   await page.unrouteAll({ behavior: "wait" });
   await page.goto(`${url}/#/dead-letters`);
   await explains(region(page, "Messages"), "failure/error", "A script raised an error.");

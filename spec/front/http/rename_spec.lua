@@ -53,14 +53,12 @@ dialect.each(function(database)
       assert.equal("B", new:get(ticket .. "&after=" .. position).json.events[1].key)
     end)
 
-    it("asks the clients of a host with the older scripts to try again", function()
+    it("serves the former name on the host that has the former files", function()
       for _, path in ipairs { "/v1/read-models/totals/A", "/v1/read-models/totals", ticket,
-        "/v1/projections/totals/wait?position=2" } do
-        local response = old:get(path)
-        assert.equal("urn:moontide:problem:unavailable", response.json.type, path)
-        assert.is_string(response.headers["retry-after"])
+        "/v1/projections/totals/wait?position=2&timeout=60s" } do
+        assert.equal(200, old:get(path).code, path)
       end
-      assert.equal(503, old:send("GET", ticket, nil, { Accept = "text/event-stream" }):response().code)
+      assert.equal("A", old:stream(ticket:match "%?(.*)" .. "&after=0"):event().key)
     end)
   end)
 end)

@@ -6,8 +6,7 @@ local sets = require "spec.support.manual_settings"
 
 local cases = {}
 
-cases["deploying: Reloading"] = sets { strict = true, ["reload.watch"] = false }
-cases["rolling-back: Several hosts"] = sets { strict = true, ["deploy.abandon_after"] = "5m" }
+cases["rolling-back: Several hosts"] = sets { strict = true, ["deploy.abandon_after"] = "15m" }
 cases["upgrading: Managing the schema yourself"] = sets { strict = true, ["schema.create"] = false }
 
 cases["deploying: Renaming a consumer"] = manual.everywhere(function(case, code)
@@ -44,15 +43,13 @@ cases["rebuilding: Rebuilding a projection"] = manual.everywhere(function(case, 
   case:open((manual.tutorial "loans"))
   case:give("library.book", "B-1", "book.Lent", { reader = "Ada" }, { occurred_at = "2027-01-04T10:00:00Z" })
 
-  local host = case:deploy((code:gsub("aggregates =", 'on_change = "side-by-side", aggregates =')))
+  local host = case:deploy(code)
   assert.same({ { reader = "Ada" } }, host:query "SELECT reader FROM loans")
   case:run()
   assert.same({ { reader = "Ada", due = "2027-01-18" } }, host:query "SELECT reader, due FROM loans")
 
   host = case:deploy((code:gsub("since, 14", "since, 21")))
-  case:run()
-  assert.equal("2027-01-18", host:read("loans", "B-1").due)
-  host:rebuild "loans"
+  assert.same({ { due = "2027-01-18" } }, host:query "SELECT due FROM loans")
   case:run()
   assert.equal("2027-01-25", host:read("loans", "B-1").due)
 end)

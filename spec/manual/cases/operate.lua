@@ -15,8 +15,8 @@ cases["production: Checklist for production"] = function(case, code)
   for key, setting in pairs(report.configuration) do
     if setting.origin == "moontide.conf.lua" then found[key] = setting.value end
   end
-  assert.same({ strict = true, ["reload.watch"] = false, ["outbox.relay"] = true,
-    ["outbox.keep"] = "7d", ["jobs.keep"] = "7d", ["deploy.abandon_after"] = "5m", ["admin.listen"] = "127.0.0.1:7780",
+  assert.same({ strict = true, ["outbox.relay"] = true,
+    ["outbox.keep"] = "7d", ["jobs.keep"] = "7d", ["admin.listen"] = "127.0.0.1:7780",
     ["admin.tokens.operator.token"] = "***", ["admin.tokens.operator.scopes"] = { "read", "operate" },
     ["admin.tokens.prometheus.token"] = "***", ["admin.tokens.prometheus.scopes"] = { "metrics" } }, found)
 end

@@ -41,10 +41,6 @@ cases["recipes: Finding blocked jobs in SQL"] = manual.everywhere(function(case,
   local listener = typed .. 'moontide.listener %q { delivery = "deferred", on = { Said = function() end }, %s }'
   local app = application.new { database = case.database, config = "partitions = 4, reload = { watch = false }" }
   table.insert(case.opened, app)
-  if case.dialect == "mysql" then code = code:gsub("now%(%)", "UTC_TIMESTAMP()") end
-  if case.dialect == "sqlite" then
-    code = code:gsub("now%(%).*MINUTE", "strftime('%%Y-%%m-%%dT%%H:%%M', 'now', '-2 minutes')")
-  end
   local blocked = ("SELECT count(*) FROM (%s) AS b"):format((code:gsub(";", "")))
   local function write(declared) app:write("handlers/a.lua", manual.script("return { " .. declared .. " }")) end
   local said = { stdin = '{"type":"Said","payload":{"n":1}}\n' }
@@ -58,17 +54,10 @@ cases["recipes: Finding blocked jobs in SQL"] = manual.everywhere(function(case,
     { 'moontide.projection "p" { on = { Other = function() end } }', "1" },
     { listener:format("b", 'renamed_from = "a"'), "0" } } do
     write(step[1])
-    app:ok "reload"
+    app:ok("reload", "--accept")
     await.value(host, app.db, blocked, step[2])
     assert.equal(1, app:count "MOONTIDE_JOBS WHERE status = 'scheduled'")
   end
-
-  -- Another application removes only the old rows of scripts that no host runs.
-  app.db:execute "UPDATE MOONTIDE_STATE SET value = '1' WHERE kind = 'job-listener'"
-  write((listener:format("other", ""):gsub("Said", "Heard")))
-  app:ok("run", "--until-idle")
-  assert.equal("0", app.db:value(blocked))
-  assert.equal(3, app:count "MOONTIDE_STATE WHERE kind = 'job-listener'")
 end)
 
 return cases

@@ -1,12 +1,12 @@
--- Hosts with different scripts, as in a rolling deployment: a host that takes over sagas must know their current
--- steps.
+-- A running host must know the current steps of its sagas after each deployment.
 -- Tags: #wide
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
-local process = require "spec.support.process"
 
 local STEP = [[
-  { name = "%s", to = "out", command = "%s.Do", timeout = "1h", succeeds = "%s.Done", compensate = false },]]
+  { name = "%s", to = "out", command = "%s.Do", timeout = "1h", succeeds = "%s.Done",
+    compensate = { command = "%s.Undo", succeeds = "%s.Undone" } },]]
 
 local function trip(...)
   local steps = {}
@@ -18,20 +18,11 @@ return { moontide.publisher "out" { to = "stdout:" },
     :format(table.concat(steps, "\n"))
 end
 
--- A long lease: no host dies here, and a pause on a busy machine must not look like death.
-local LEASE = 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
-
 dialect.each(function(database)
-  describe("a host that takes over sagas whose step it does not know", function()
-    local app, older, newer
+  describe("a host whose release lacks a step that sagas await", function()
+    local app
 
     after_each(function() app:close() end)
-
-    local function said() return older:err() .. (newer and newer:err() or "") end
-
-    local function wait(condition) process.wait_until(condition, 30, said) end
-
-    local function number(sql) return tonumber(app.db:value(sql)) end
 
     local function append(event_type)
       local events = {}
@@ -42,39 +33,22 @@ dialect.each(function(database)
       app:append(events)
     end
 
-    local function hosts()
-      return number [[SELECT count(DISTINCT instance_id) FROM PARTITION_OWNERSHIP WHERE consumer_name = 'trip']]
-    end
-
-    it("stalls, and leaves their replies to a host that knows it", function()
-      app = application.new { database = database,
-        config = 'partitions = 12, workers = 1, poll = { max_interval = "20ms" }, ' .. LEASE,
+    it("stalls, and keeps their replies for a release that has the step", function()
+      app = application.new { database = database, config = "partitions = 12",
         handlers = { ["trip.lua"] = trip("one", "two") } }
-      app:ok("run", "--until-idle")
-      older = app:start("run", "--workers", "0") -- which does not reload scripts
-      wait(function() return hosts() == 1 end)
-      append "trip.Booked"
-      local waiting = 20
-      wait(function()
-        return number "SELECT count(*) FROM SAGA_STEPS WHERE step_name = 'one' AND state = 'SENT'" == waiting
-      end)
-      app:write("handlers/trip.lua", trip "two")
-      newer = app:start("run", "--workers", "0")
-      wait(function() return newer:err():find "is stalled" end)
-      assert.not_matches("is stalled", older:err())
-      older:signal "TERM"
-      assert.equal(0, older:wait(30).code, older:err())
-      append "one.Done"
-      wait(function() return newer:err():find "is stalled: handlers/trip.lua:3: step 'one' of saga 'T%-" end)
-      app:write("handlers/trip.lua", trip("one", "two"))
-      older = app:start("run", "--workers", "0")
-      wait(function()
-        return number "SELECT count(*) FROM SAGA_STEPS WHERE step_name = 'one' AND state = 'SUCCEEDED'" == waiting
-      end)
-      for _, host in ipairs { older, newer } do
-        host:signal "TERM"
-        assert.equal(0, host:wait(30).code, host:err())
+      local host = await.running(app, "run", "--workers", "1")
+      local function await_steps(state)
+        await.value(host, app.db, "SELECT count(*) FROM SAGA_STEPS WHERE step_name = 'one' AND state = " .. state, 20)
       end
+      append "trip.Booked"
+      await_steps "'SENT'"
+      app:write("handlers/trip.lua", trip "two")
+      assert.matches("step 'one' of saga", app:fails(3, "deploy"))
+      app:ok("deploy", "--accept")
+      append "one.Done"
+      await.state(host, "the stall", function() return host:err():find "is stalled: [^\n]*step 'one' of saga 'T%-" end)
+      app:ok "rollback"
+      await_steps "'SUCCEEDED'"
     end)
   end)
 end)

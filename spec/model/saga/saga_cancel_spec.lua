@@ -113,8 +113,9 @@ dialect.each(function(database)
     it("is refused by the host if the operator has no scripts", function()
       order:give "Paid"
       order:give "Held"
+      rig:query "UPDATE MOONTIDE_RELEASES SET bundle = NULL"
       rig:script "error 'broken'"
-      rig.app:ok("sagas", "cancel", "order", "O")
+      assert.matches("continuing without scripts", rig.app:expect(0, "sagas", "cancel", "order", "O").err)
       rig.host:advance "1m"
       assert.equal("Pay Hold Ship", order:sent())
       assert.same({ by = "operator" }, rig.host:emitted("Refused")[1].payload)

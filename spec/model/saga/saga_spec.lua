@@ -468,7 +468,7 @@ dialect.each(function(database)
 
     for words, declared in pairs { ["and no event types"] = "", ["and event types"] =
       'moontide.event_type "spec.Other" { fields = {} },' } do
-      it("fails a waiting event whose handler the new script lacks, " .. words, function()
+      it("keeps a waiting event whose handler is gone as a dead letter, " .. words, function()
         local text = "return { " .. declared .. ORDER:format('retry = { attempts = 2, delay = "1s" },'
           .. ' on_error = "dead_letter",'):gsub("return", "", 1) .. " }"
         start(text)
@@ -481,7 +481,7 @@ dialect.each(function(database)
         rig:run()
         local row = rig:undelivered("order")[1]
         assert.equal("DEAD_LETTER", row.status)
-        assert.matches("handlers/spec.lua:%d+: the saga has no handler for spec.Paid", row.reason)
+        assert.matches("^rollback: a deployment has removed the event's handler", row.reason)
         assert.same({ "placed" }, sagas().A.state.steps)
       end)
     end

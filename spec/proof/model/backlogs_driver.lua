@@ -61,6 +61,7 @@ function steps.rebuild(voided, options)
   for _, stream in ipairs(voided) do
     host:query("UPDATE EVENT_STORE SET event_type = 'Void' WHERE aggregate_id = ?", stream)
   end
+  options.in_place = not options.side_by_side and not options.keys
   host:rebuild("items", options)
   if options.side_by_side then
     repeat run() until not host:query("SELECT 1 FROM MOONTIDE_REBUILDS WHERE phase <> 'KEPT'")[1]

@@ -74,6 +74,7 @@ class ReaderModel(Model):
         self.position = 0
         self.entries: list[Entry] = []
         self.skipped: set[tuple[int, str]] = set()
+        self.left_out: set[tuple[int, str]] = set()  # skipped by an operator before they are read
         self.paused = False
         self.emitted: list[Event] = []
 
@@ -103,7 +104,8 @@ class ReaderModel(Model):
         self.deliver_due()
         while self.is_running() and self.position < len(self.topic):
             event = self.topic[self.position]
-            self.entries += [Entry(self.position, key, event) for key in self.keys(event)]
+            self.entries += [Entry(self.position, key, event) for key in self.keys(event)
+                             if (self.position, key) not in self.left_out]
             self.position += 1
             self.deliver_due()
         return self.emitted
@@ -160,6 +162,9 @@ class ReaderModel(Model):
         self.entries.remove(entry)
         self.skipped.add((entry.position, entry.key))
 
+    def skip_on_request(self, entry: Entry) -> None:
+        self.skip(entry)
+
     def release(self, entries: list[Entry]) -> None:
         for entry in entries:
             entry.status, entry.failures, entry.due = "FAILED", 0, 0
@@ -197,7 +202,7 @@ class ReaderModel(Model):
             return self.request("resume", name)
         if action == "resume past" and self.is_halted():
             for entry in self.halted():
-                self.skip(entry)
+                self.skip_on_request(entry)
             return self.request("resume", name, {"past": True})
         if action == "retry" and failed and not self.is_halted():
             self.release(failed)
@@ -208,7 +213,7 @@ class ReaderModel(Model):
             return self.request("retry", {"consumer": name, "key": key})
         if action == "delete" and failed and not self.is_halted():
             for entry in failed:
-                self.skip(entry)
+                self.skip_on_request(entry)
             return self.request("delete", {"consumer": name, "key": key})
         return []
 

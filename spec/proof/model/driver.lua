@@ -104,7 +104,9 @@ local function start_again()
 end
 
 --- A restart on a copy of the database. Older programs and H2 or HSQLDB cannot copy, nor can a side-by-side rebuild.
+--- A kept table would be dropped, which the model does not predict.
 function steps.copy()
+  if host:query("SELECT 1 FROM MOONTIDE_REBUILDS WHERE phase = 'KEPT'")[1] then return steps.restart() end
   local target = database:find "^sqlite" and database .. "-copy" or testing.database()
   os.remove(target:sub(#"sqlite:" + 1))
   host.core:close()
@@ -124,12 +126,12 @@ end
 
 ---@param files table<string, string>
 ---@param restarts boolean
----@param accepted string[] projections that keep their data with another key
-function steps.deploy(files, restarts, accepted)
+---@param accept boolean whether a projection keeps its data with another key
+function steps.deploy(files, restarts, accept)
+  -- A start cannot accept a change.
+  if restarts and accept then start_again() end
   for path, text in pairs(files) do write(path, text) end
-  if not restarts then return host:reload { accept = #accepted > 0 } end
-  start_again()
-  for _, name in ipairs(accepted) do steps.call(name, false, "resume", name, { accept = true }) end
+  if restarts and not accept then start_again() else host:reload { accept = accept } end
 end
 
 --- Tries to deploy scripts that are refused, and returns to the former ones.
@@ -182,9 +184,12 @@ end
 --- The trial refuses a SQL projection whose messages all fail.
 ---@param consumer string
 ---@param name string
-function steps.rebuild(consumer, name)
-  if not pcall(host.rebuild, host, name, { restart = true }) then
-    steps.call(consumer, false, "rebuild", name, { restart = true, force = true })
+---@param replay_skipped? boolean
+function steps.rebuild(consumer, name, replay_skipped)
+  local options = { restart = true, in_place = true, replay_skipped = replay_skipped or nil }
+  if not pcall(host.rebuild, host, name, options) then
+    options.force = true
+    steps.call(consumer, false, "rebuild", name, options)
   end
 end
 

@@ -104,7 +104,7 @@ def add_to(totals: list[int], amount: int) -> int | str:
 
 @dataclasses.dataclass(frozen=True)
 class Read(Operation):
-    """The projection may lag, so any of its totals since the start of the run is right."""
+    """Does not wait, so any total since the start of the run is right."""
 
     needs: str
 
@@ -113,7 +113,8 @@ class Read(Operation):
         call.notes.append(OneOf(tuple("none" if total is None else total for total in totals)))
 
     def lua(self) -> str:
-        return f'support.note(notes, (ctx:read("{self.needs}", key) or {{}}).total or "none")'
+        state = f'ctx:read("{self.needs}", key, {{ wait = false }})'
+        return f'support.note(notes, ({state} or {{}}).total or "none")'
 
 
 @dataclasses.dataclass(frozen=True)

@@ -26,7 +26,8 @@ CHANGES: tuple[dict[str, Any], ...] = (
     {"column": True}, {"reads": False}, {"reads": True})
 # An erasure may change these tables and columns in any row.
 BOOKKEEPING = re.compile(
-    "consumers|moontide_eras|partition_|.*_position|.*/message_id|.*/event_size")
+    ".*__[0-9]+/|consumers|moontide_eras|partition_|.*_position|.*/message_id"
+    "|.*/event_size")
 IDS = ("read_model_id", "id", "event_id", "customer")
 
 

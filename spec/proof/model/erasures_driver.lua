@@ -54,7 +54,9 @@ local function dump()
   local tables = {}
   dumps = dumps + 1
   for _, row in ipairs(host:query(LISTING)) do
-    tables[row.name:lower()] = plain(host:query(("SELECT * FROM %s d%d"):format(row.name, dumps)))
+    if row.name:lower() ~= "moontide_releases" then -- it has only scripts, in a binary column
+      tables[row.name:lower()] = plain(host:query(("SELECT * FROM %s d%d"):format(row.name, dumps)))
+    end
   end
   return tables
 end

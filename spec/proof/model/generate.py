@@ -194,7 +194,7 @@ class Generator:
         self.add(SqlProjection(**self.reader(), handlers=handlers, table=self.table(),
                                keeps_notes=self.chance(0.6),
                                change=self.change("code", "code", "rename", "side-by-side")),
-                 READER_ACTIONS + ["rebuild"] * 2)
+                 READER_ACTIONS + ["rebuild", "rebuild", "rebuild skipped"])
 
     def keyed_projection(self) -> None:
         makers: list[Maker] = [lambda: Add(self.pick(1, 2, -1))] * 3
@@ -203,7 +203,8 @@ class Generator:
             **self.reader(), handlers=self.handlers(3, makers, nests=False), table=None,
             change=self.change("code", "code", "rename", "rebuild", "side-by-side"),
             keeps_notes=False, returns_state=self.chance(0.3), every_change=self.chance(0.3))
-        self.add(projection, READER_ACTIONS + ["rebuild", "rebuild key", "rebuild keys"] * 2)
+        self.add(projection, READER_ACTIONS + ["rebuild", "rebuild key", "rebuild keys"] * 2
+                 + ["rebuild skipped"])
         renamed = projection.change == "rename"
         for _ in range(self.pick(0, 0, 1, 2)):
             self.add(Chain(**self.common(), handlers=(), table=None, keeps_notes=False,

@@ -118,9 +118,9 @@ def predict(application: Application, dialect: str) -> Prediction:
             steps.append(["advance", HOUR, has_jobs and jobs.backdate(dialect, HOUR)])
         elif tick.name == "deploy":
             version += 1
-            accepted = [item.name for item in application.consumers()
-                        if isinstance(item, Projection) and item.next_rule]
-            steps.append(["deploy", scripts(application, version), tick.restarts, accepted])
+            accept = any(isinstance(item, Projection) and item.next_rule
+                         for item in application.consumers())
+            steps.append(["deploy", scripts(application, version), tick.restarts, accept])
         elif tick.name.startswith("refused"):
             steps.append(["refuse", scripts(application, version + 1) | deployments.REFUSED,
                           tick.name == "refused start"])

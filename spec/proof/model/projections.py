@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Literal
 
 from consumers import Event, Step
-from delivery import Reader, ReaderModel
+from delivery import Entry, Reader, ReaderModel
 from facts import Facts, Tables, Undefined
 from operations import Operation, block
 from side_by_side import Versions
@@ -53,6 +53,8 @@ class Projection(Reader):
             options.append("renamed_from = NAME,")
         if self.change in ("rebuild", "side-by-side"):
             options.append(f'on_change = "{self.change}", revision = {min(version, 1) + 1},')
+        else:  # features/rows.lua has the default
+            options.append('on_change = "continue",')
         return [block(f'moontide.{function} "{self.name_in(version)}" {{',
                       self.reader_options(version=version) + options, "}")]
 
@@ -61,6 +63,11 @@ class ProjectionModel(ReaderModel):
     def __init__(self, projection: Projection, world: World) -> None:
         super().__init__(projection, world)
         self.projection = projection
+        self.replay_skips: set[tuple[int, str]] = set()  # shared by both versions
+
+    def skip_on_request(self, entry: Entry) -> None:
+        super().skip_on_request(entry)
+        self.replay_skips.add((entry.position, entry.key))
 
     def applied(self) -> set[int]:
         """The positions that are applied or skipped for all their keys."""
@@ -69,6 +76,7 @@ class ProjectionModel(ReaderModel):
     def rebuild(self) -> None:
         self.position, self.paused = 0, False
         self.entries, self.skipped, self.data = [], set(), {}
+        self.left_out = set(self.replay_skips)
 
     def deploy(self) -> None:
         super().deploy()
@@ -80,10 +88,13 @@ class ProjectionModel(ReaderModel):
             self.rebuild()
 
     def act(self, action: str, key: str) -> list[Step]:
-        if action != "rebuild":
+        if action not in ("rebuild", "rebuild skipped"):
             return super().act(action, key)
+        forgets = action == "rebuild skipped"
+        if forgets:
+            self.replay_skips.clear()
         self.rebuild()
-        return [["rebuild", self.name, self.projection.name_in(self.world.version)]]
+        return [["rebuild", self.name, self.projection.name_in(self.world.version), forgets]]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -129,20 +140,15 @@ class KeyedModel(ProjectionModel):
         super().__init__(projection, world)
         self.old: dict[str, Data] = {}  # read models that the replay has not reached
         self.replay_end: int | None = None
-        self.passed: set[tuple[int, str]] = set()  # skips that the host may have deleted
-        self.has_race = False
 
     def states(self) -> dict[str, Data]:
         return self.old | self.data
 
     def run(self) -> list[Event]:
-        if self.has_race:
-            raise Undefined
         self.world.readable = {}
         for key, data in self.states().items():
             self.world.readable[self.name, key] = [data.total] + [None] * (key in self.old)
         emitted = super().run()
-        self.passed = set(self.skipped)
         if self.is_running():
             self.old, self.replay_end = {}, None
         elif self.old and self.is_halted():
@@ -165,16 +171,14 @@ class KeyedModel(ProjectionModel):
         """Returns false, and changes nothing, if a handler fails."""
         data = Data()
         for position, event in enumerate(self.topic[:self.position]):
-            if key not in self.keys(event) or (position, key) in self.skipped - self.passed:
+            if key not in self.keys(event) or (position, key) in self.replay_skips:
                 continue
             try:
                 data = self.call(self.bodies[event.message.kind], key, event.message, 1, data)
             except Failure as failure:
                 if self.policy_for(failure, self.projection.on_error) == "skip":
                     continue
-                self.has_race |= (position, key) in self.passed
                 return False
-            self.has_race |= (position, key) in self.passed
             data = Data() if data.ended else data
         self.entries = [entry for entry in self.entries if entry.key != key]
         self.data.pop(key, None)

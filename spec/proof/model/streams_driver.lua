@@ -189,7 +189,9 @@ function steps.claims() return tonumber(host:decide("claims").reason) end
 ---@param name string
 ---@param force boolean
 ---@return boolean
-function steps.rebuild(name, force) return host:rebuild(name, { restart = true, force = force }).changed end
+function steps.rebuild(name, force)
+  return host:rebuild(name, { restart = true, force = force, in_place = true }).changed
+end
 
 ---@param name string
 ---@return boolean

@@ -40,7 +40,8 @@ def history(model: KeyedModel, key: str, version: int) -> list[object]:
     replay = Replay(model, version)
     held = {entry.position: entry.status for entry in model.entries if entry.key == key}
     is_blocked = any(status != "DEAD_LETTER" for status in held.values())
-    outcomes = ["undelivered" if position in held or position >= model.position and is_blocked
+    outcomes = ["skipped" if (position, key) in model.replay_skips
+                else "undelivered" if position in held or position >= model.position and is_blocked
                 else replay.apply(key, event)
                 for position, event in enumerate(model.topic) if key in model.keys(event)]
     return [outcomes, replay.state(key)]
@@ -71,9 +72,7 @@ def predict(models: Iterable[Model], version: int, facts: Facts) -> list[Step]:
         if not isinstance(versions, Versions) or not isinstance(versions.live, KeyedModel):
             continue
         model, name = versions.live, versions.current_name()
-        # A skip is stored only for a while, so the history of its key has two results.
-        keys = {key for event in model.topic for key in model.keys(event)}
-        for key in sorted(keys - {key for _, key in model.skipped}):
+        for key in sorted({key for event in model.topic for key in model.keys(event)}):
             facts[model.name, "history", key] = history(model, key, version)
             calls.append(["history", model.name, key, name])
         events, facts[model.name, "project", ""] = projected(model, version)

@@ -120,9 +120,9 @@ static enum status restore(struct archivist *a, int file, struct diag *diag)
 
 static void act(struct archivist *a)
 {
-    static const char *const rebuilds[][5] = {
-        {"consumer", "tills", NULL},
-        {"consumer", "tills", "restart", "true", NULL},
+    static const char *const rebuilds[][7] = {
+        {"consumer", "tills", "in_place", "true", NULL},
+        {"consumer", "tills", "restart", "true", "in_place", "true", NULL},
         {"consumer", "tills", "side_by_side", "true", NULL},
         {"consumer", "tills", "finish", "true", NULL},
         {"consumer", "tills", "finish", "true", NULL},

@@ -25,6 +25,7 @@ static struct {
     struct db_driver driver;
     struct connection *connections;
     uint64_t id;
+    int transactions; /* that could write */
     bool stopped, pooled;
 } server = {.id = 1};
 
@@ -106,6 +107,7 @@ static enum status begin(struct db_session *session, bool write,
                           : real->begin(session, write, diag);
         call.connection->in_transaction = call.status == STATUS_OK;
         call.connection->writes = write && call.status == STATUS_OK;
+        server.transactions += call.connection->writes;
     }
     return leave(&call);
 }
@@ -326,6 +328,11 @@ static bool rollback(struct db_session *session, struct diag *why)
 static uint64_t server_id(const struct db_session *session)
 {
     return (*link_of(session))->server;
+}
+
+int database_transaction(void)
+{
+    return server.transactions;
 }
 
 void database_end_task(void)

@@ -9,6 +9,9 @@
 
 void database_open(void);
 
+/** The number of the transaction that is writing. SQLite allows only one. */
+int database_transaction(void);
+
 /** Closes the connections of the current task, as the end of a process does. */
 void database_end_task(void);
 

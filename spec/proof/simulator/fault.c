@@ -16,16 +16,28 @@
 #define ERASURE_ODDS 20
 /* The outages in a row then outlast the wait for a job's owner. */
 #define OUTAGE_RETURNS 2
+/* A deployment makes about this many calls in each state. */
+#define OFFERED_CALLS 10
+#define BEGUN_CALLS   150
 
 static const char *const names[FAULT_KINDS] = {
     "none",       "conflict", "lose-before", "lose-after", "kill-before",
     "kill-after", "freeze",   "deny",        "disk-full",  "read-only"};
 
 static struct fault_plan current;
+static bool suspended;
+
+static struct {
+    const char *state; /* NULL once an offer has reached it */
+    enum fault kind;
+    const struct process *process;
+    int calls; /* until the fault */
+} interruption;
 
 static struct {
     struct task *waiter, *reader;
     int64_t us;
+    int passes;
 } stall;
 
 enum fault fault_named(const char *name)
@@ -43,9 +55,47 @@ void fault_follow(struct fault_plan plan)
     current = plan;
 }
 
+void fault_suspend(bool suspends)
+{
+    suspended = suspends;
+}
+
 bool fault_is_calm(void)
 {
-    return current.odds == 0;
+    return current.odds == 0 || suspended;
+}
+
+void fault_aim_at_deployment(const char *state, enum fault kind)
+{
+    interruption.state = state;
+    interruption.kind = kind;
+    interruption.process = NULL;
+}
+
+void fault_deployment_reached(const char *state)
+{
+    if (interruption.state == NULL || strcmp(state, interruption.state) != 0)
+        return;
+    interruption.state = NULL;
+    interruption.process = task_process();
+    interruption.calls = 1 + chance_below(strcmp(state, "BEGUN") == 0
+                                              ? BEGUN_CALLS
+                                              : OFFERED_CALLS);
+}
+
+static bool interrupts_deployment(void)
+{
+    static const char *const counters[2][3] = {
+        {"killed after a switch", "killed in an offer", "killed in a switch"},
+        {"frozen after a switch", "frozen in an offer", "frozen in a switch"}};
+
+    if (interruption.process != task_process() || --interruption.calls > 0)
+        return false;
+    interruption.process = NULL;
+    trace_count(counters[interruption.kind == FAULT_FREEZE][observer_number(
+        "SELECT 1 + (state = 'BEGUN') FROM moontide_releases "
+        "WHERE state <> 'DEPLOYED'")]);
+    return true;
 }
 
 static enum fault choose(const char *call, bool writes)
@@ -75,13 +125,14 @@ static bool reads(const char *call, const char *column)
     return strncmp(call, "SELECT", 6) == 0 && strstr(call, column) != NULL;
 }
 
-bool fault_stall_reader(int64_t us)
+bool fault_stall_reader(int64_t us, int passes)
 {
     bool stalled;
 
     stall.waiter = task_self();
     stall.reader = NULL;
     stall.us = us;
+    stall.passes = passes;
     stalled = task_wait(us / 4);
     stall.waiter = NULL;
     return stalled;
@@ -95,7 +146,7 @@ static void stall_if_asked(const char *call)
     if (reads(call, "event_revision") && reads(call, "EVENT_STORE"))
         stall.reader = task_self();
     if (stall.reader != task_self() || strcmp(call, "BEGIN") != 0 ||
-        chance_one_in(3))
+        stall.passes-- > 0 || chance_one_in(3))
         return;
     trace_count("stall");
     trace_log("STALL before a transaction");
@@ -176,7 +227,9 @@ enum fault fault_before(const char *call, bool writes)
         task_sleep(PLAN_LEASE_US / 4);
     stall_if_asked(call);
     trace_mix(text_of(call));
-    fault = is_aimed_at(call) ? current.kind : choose(call, writes);
+    fault = interrupts_deployment() ? interruption.kind
+            : is_aimed_at(call)     ? current.kind
+                                    : choose(call, writes);
     if (!task_process()->mortal && fault == FAULT_KILL_BEFORE)
         fault = FAULT_LOSE_BEFORE;
     if (!task_process()->mortal && fault == FAULT_KILL_AFTER)

@@ -39,6 +39,14 @@ enum fault fault_named(const char *name);
  */
 void fault_follow(struct fault_plan plan);
 
+/** Stops or continues the random faults. */
+void fault_suspend(bool suspends);
+
+/** The next process whose offer reaches the state meets `kind` soon afterwards.
+ * NULL cancels that. */
+void fault_aim_at_deployment(const char *state, enum fault kind);
+void fault_deployment_reached(const char *state);
+
 /** Lets other tasks run, and returns the fault of the next call. It does not
  * return from FAULT_KILL_BEFORE. The caller's next sleep carries out a
  * freeze. */
@@ -51,8 +59,9 @@ bool fault_after(enum fault fault);
 bool fault_is_calm(void);
 
 /** Waits briefly until a host has read messages and is about to begin a
- * transaction. That host then sleeps for `us`. Returns false if none did. */
-bool fault_stall_reader(int64_t us);
+ * transaction, after at least `passes` others. That host then sleeps for `us`.
+ * Returns false if none did. */
+bool fault_stall_reader(int64_t us, int passes);
 
 /** Reports a handler call. The fatal event kills the process until a crash has
  * been counted as an attempt. */

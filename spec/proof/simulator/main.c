@@ -83,6 +83,9 @@ static void inject_faults(struct run *run)
         fail_over(run, chance_below(share));
     }
     task_sleep(end - task_now());
+    /* Each round of rollouts has a time limit of its own. */
+    while (run->operator_state.rolls_out)
+        task_sleep(CHECK_US);
     fault_follow((struct fault_plan){.odds = 0});
     task_sleep(refusal_end() - task_now());
     trace_log("CALM");
@@ -134,7 +137,7 @@ static void direct(void *arg)
     observer_open(plan);
     people_start(&run->people, plan, run->nodes);
     for (int i = 0; i < plan->nodes; i++)
-        node_start(run->nodes, i, plan);
+        node_start(&run->nodes[i], plan, plan->workers[i]);
     operator_start(&run->operator_state, plan, run->nodes);
     archivist_start(&run->archivists, plan);
     eraser_start(&run->erasers, &run->people);

@@ -5,11 +5,15 @@
 #ifndef SPEC_SIMULATOR_NODE_H
 #define SPEC_SIMULATOR_NODE_H
 
+#include "base/buffer.h"
 #include "engine/core/attempt_slot.h"
 #include "plan.h"
 #include "task.h"
 
 #include <signal.h>
+
+/* As `arrived_under`: the host is still starting, or has not seen a link. */
+#define NODE_ARRIVING INT64_MAX
 
 struct node;
 
@@ -21,45 +25,56 @@ struct node_worker {
     char instance[UUID_TEXT_LEN + 1]; /* empty without a supervisor */
     struct attempt_slot slot;
     struct host *host; /* NULL until it is ready */
-    int release;       /* of the scripts that it runs */
+    int files;         /* the release that its host has given to it */
+    int reloads;       /* the release that it is reloading, or 0 */
     unsigned moved;    /* marks that the supervisor has announced */
-    int64_t ready_at;  /* since when it runs that release */
-    int64_t reload_at; /* the earliest retry of a refused reload */
-    bool deploys;      /* in a reload; without a supervisor, no slot says so */
 };
 
 struct node {
     const struct plan *plan;
-    const struct node *all; /* the plan's nodes */
-    int nworkers;           /* 0: workers[0] runs without a supervisor */
+    int nworkers; /* 0: workers[0] runs without a supervisor */
     struct node_worker *workers[PLAN_WORKERS];
     struct process *supervisor;
     struct task *listener; /* receives the database's notifications */
-    int release;           /* of the scripts on its disk */
-    int deployed;          /* the release that the host accepted; 0: none yet */
-    bool levels;           /* it starts as `run --until-idle` does */
-    int fallback;          /* the release to start after a refusal; 0: none */
-    bool off;              /* the service manager does not start it */
+    int disk;              /* the release that a start or a reload reads */
+    bool until_idle;
+    bool off; /* the service manager does not start it */
     bool runs;
     volatile sig_atomic_t stop; /* the host stops, and is then started again */
+
+    /* The state of the running host. */
+    const struct settings *settings;
+    char id[UUID_TEXT_LEN + 1];
+    int files;
+    int64_t since;     /* see struct candidate */
+    struct buffer had; /* see release_load */
+    bool started;      /* a worker has completed the start */
+    bool reloads, accepts;
+
+    /* The deployments that were current when the arrival of its files began and
+     * ended. Both are -1 after a reload. */
+    int64_t arriving_under, arrived_under;
 };
 
-void node_start(struct node *all, int index, const struct plan *plan);
+void node_start(struct node *node, const struct plan *plan, int nworkers);
 
-/** Whether every worker runs the release on the node's disk. */
+/** Whether every worker runs, and no reload is pending. */
 bool node_is_ready(const struct node *node);
 
 /** Asks the host to stop. The service manager then starts it again. */
 void node_restart(struct node *node);
 
-/** The version of the declaration that the worker runs for a consumer. NULL if
- * it runs none, or while the worker starts or stops. */
-const char *node_declared_version(const struct node_worker *worker,
-                                  const char *consumer);
+/** As `moontide reload`, after the release was copied to the disk. */
+void node_reload(struct node *node, int release, bool accept);
 
-/** Runs the first release for a while beside the plan's nodes, as `run
- * --until-idle` would. */
-void node_level(const struct node *all, const struct plan *plan);
+/** Switches all files at once, which counts as a start. */
+void node_link(struct node *node, int release);
+
+/** Runs a further host as `run --until-idle` does, and waits for its end. */
+void node_run_until_idle(const struct plan *plan, int release);
+
+/** The release that the worker runs. 0 while it starts, stands by or stops. */
+int node_running_release(const struct node_worker *worker);
 
 /** Starts a process in workers[index]. */
 void node_spawn_worker(struct node *node, int index);

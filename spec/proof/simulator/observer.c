@@ -9,6 +9,7 @@
 
 #define RULES_MAX  64
 #define ROWS_SHOWN 4
+#define NO_ROW     INT64_MIN
 
 static struct {
     sqlite3 *db, *copy;
@@ -123,6 +124,7 @@ void observer_open(const struct plan *plan)
     observer_record("PRAGMA temp_store = MEMORY");
     observer.early = true;
     load(plan, "rules.sql");
+    load(plan, "releases.sql");
     load(plan, "text.sql");
     if ((plan->parts & PLAN_EXTRAS) != 0)
         load(plan, "extras.sql");
@@ -152,22 +154,24 @@ void observer_open(const struct plan *plan)
             "listing the rules");
 }
 
-static int note_row(void *found, int count, char **values, char **columns)
+static int note_row(void *number, int count, char **values, char **columns)
 {
-    (void)count, (void)values, (void)columns;
-    *(bool *)found = true;
+    (void)count, (void)columns;
+    *(int64_t *)number = values[0] != NULL ? strtoll(values[0], NULL, 10) : 0;
     return SQLITE_OK;
 }
 
-static bool execute(const char *format, va_list args)
+/* Returns NO_ROW, or the first column of the last row. */
+static int64_t execute(const char *format, va_list args)
 {
     char *sql = sqlite3_vmprintf(format, args);
-    bool found = false;
+    int64_t number = NO_ROW;
 
-    require(sqlite3_exec(observer.db, sql, note_row, &found, NULL) == SQLITE_OK,
+    require(sqlite3_exec(observer.db, sql, note_row, &number, NULL) ==
+                SQLITE_OK,
             format);
     sqlite3_free(sql);
-    return found;
+    return number;
 }
 
 void observer_record(const char *format, ...)
@@ -185,9 +189,20 @@ bool observer_finds(const char *format, ...)
     bool found;
 
     va_start(args, format);
-    found = execute(format, args);
+    found = execute(format, args) != NO_ROW;
     va_end(args);
     return found;
+}
+
+int64_t observer_number(const char *format, ...)
+{
+    va_list args;
+    int64_t number;
+
+    va_start(args, format);
+    number = execute(format, args);
+    va_end(args);
+    return number != NO_ROW ? number : 0;
 }
 
 static void describe_row(sqlite3_stmt *row, struct buffer *out)

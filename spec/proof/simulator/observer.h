@@ -17,6 +17,9 @@ void observer_record(const char *format, ...);
 /** Whether a query returns a row. The format is sqlite3_mprintf's. */
 bool observer_finds(const char *format, ...);
 
+/** The result of a query for one number; 0 for NULL or no row. */
+int64_t observer_number(const char *format, ...);
+
 /** Checks the rules whose names begin with `prefix`. If one is broken, it
  * returns false and describes the first offending rows in `why`. */
 bool observer_check(const char *prefix, struct buffer *why);

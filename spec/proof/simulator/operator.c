@@ -4,6 +4,7 @@
 #include "awkward.h"
 #include "base/backoff.h"
 #include "chance.h"
+#include "deployer.h"
 #include "front/features.h"
 #include "observer.h"
 #include "refusal.h"
@@ -15,7 +16,7 @@
 /* An operation and its arguments, as pairs of a name and a value. */
 struct action {
     const char *op;
-    const char *args[6];
+    const char *args[7];
     const char *undo; /* ends the action's effect, with the same arguments */
 };
 
@@ -28,12 +29,14 @@ static const struct action actions[] = {
     {"jobs.pause", {"listener", "work"}, "jobs.resume"},
     {"outbox.pause", {"publisher", "mail"}, "outbox.resume"},
     {"inbox.pause", {"inbox", "post"}, "inbox.resume"},
-    {"consumers.rebuild", {"consumer", "lists"}, NULL},
-    {"consumers.rebuild", {"consumer", "lists", "restart", "true"}, NULL},
+    {"consumers.rebuild", {"consumer", "lists", "in_place", "true"}, NULL},
+    {"consumers.rebuild",
+     {"consumer", "lists", "restart", "true", "in_place", "true"},
+     NULL},
     {"consumers.rebuild", {"consumer", "lists", "key", "k1"}, NULL},
     {"consumers.rebuild", {"consumer", "lists", "side_by_side", "true"}, NULL},
-    {"consumers.rebuild", {"consumer", "mirror"}, NULL},
-    {"consumers.rebuild", {"consumer", "journal"}, NULL},
+    {"consumers.rebuild", {"consumer", "mirror", "in_place", "true"}, NULL},
+    {"consumers.rebuild", {"consumer", "journal", "in_place", "true"}, NULL},
     {"consumers.rebuild", {"consumer", "tally"}, NULL},
     {"consumers.rebuild", {"consumer", "tally", "side_by_side", "true"}, NULL},
     {"dead-letters.retry", {"all", "true"}, NULL},
@@ -45,9 +48,9 @@ static const struct action actions[] = {
     {"consumers.pause", {"consumer", "welcome"}, "consumers.resume"},
     {"jobs.pause", {"listener", "caller"}, "jobs.resume"},
     {"outbox.pause", {"publisher", "greetings"}, "outbox.resume"},
-    {"consumers.rebuild", {"consumer", "people"}, NULL},
-    {"consumers.rebuild", {"consumer", "crowd"}, NULL},
-    {"consumers.rebuild", {"consumer", "cards"}, NULL},
+    {"consumers.rebuild", {"consumer", "people", "in_place", "true"}, NULL},
+    {"consumers.rebuild", {"consumer", "crowd", "in_place", "true"}, NULL},
+    {"consumers.rebuild", {"consumer", "cards", "in_place", "true"}, NULL},
     {"dead-letters.retry", {"all", "true"}, NULL},
 };
 
@@ -59,9 +62,15 @@ static const struct action repairs[] = {
     {"jobs.retry", {"all", "true"}, NULL},
 };
 
+static int current_release(void)
+{
+    return (int)observer_number("SELECT release FROM current");
+}
+
 static enum status open_release(struct operator_state *state, struct diag *diag)
 {
-    int release = state->nodes[0].release;
+    const int deployed = current_release();
+    const int release = deployed > 0 ? deployed : 1;
     enum status status;
 
     if (state->release == release)
@@ -128,6 +137,16 @@ static void repair(struct operator_state *state)
         insist(state, repairs[i].op, repairs[i].args);
 }
 
+/* The last release has the handlers of these consumers. */
+static void retry_missed(struct operator_state *state)
+{
+    static const char *const consumers[] = {"extended", "filtered", "taker"};
+
+    for (int i = 0; i < COUNT(consumers); i++)
+        insist(state, "dead-letters.retry",
+               (const char *[]){"consumer", consumers[i], "all", "true", NULL});
+}
+
 static bool has_letters(void)
 {
     return observer_finds("SELECT 1 FROM sqlite_schema WHERE name = "
@@ -143,30 +162,26 @@ static void retry_letters(struct operator_state *state)
     insist(state, "inbox.retry", (const char *[]){"all", "true", NULL});
 }
 
-/* Follows the remedies for a projection that a start has halted. */
-static void accept_key(struct operator_state *state)
-{
-    static const char *const accept[] = {"consumer", "accepted", "accept",
-                                         "true", NULL};
-    static const char *const rebuild[] = {"consumer", "accepted", NULL};
-
-    if (insist(state, "consumers.resume", accept) != STATUS_REFUSED)
-        return;
-    observer_require("always: no event");
-    insist(state, "consumers.rebuild", rebuild);
-}
-
 /* A host without a supervisor never reloads. */
-static void deploy(struct node *node, int release)
+static void give_files(struct node *node, int release)
 {
-    if (node->release == release)
-        return;
     trace_log("DEPLOYMENT of release %d", release);
-    node->release = release;
-    if ((node->plan->parts & PLAN_CHANGES) != 0)
-        observer_record("INSERT INTO upgrades DEFAULT VALUES");
+    node->disk = release;
     if (node->nworkers == 0 || node->plan->restarts_uneven || chance_one_in(3))
         node_restart(node);
+    else
+        node_reload(node, release, (node->plan->parts & PLAN_KEYS) != 0);
+}
+
+static void deploy_next(struct node *node)
+{
+    const int release = current_release();
+
+    if (release > 0 && release < PLAN_RELEASES &&
+        !node->plan->restarts_uneven && chance_one_in(4))
+        (void)deployer_start(node->plan, release + 1, RELEASE_BY_DEPLOY);
+    else if (node->disk < PLAN_RELEASES)
+        give_files(node, node->disk + 1);
 }
 
 static bool is_uneven(void)
@@ -184,23 +199,35 @@ static void await_hosts(const struct operator_state *state)
             task_sleep(50 * MILLISECOND);
 }
 
-/* The manual asks for another deployment if an old host has restarted during
- * the first one, or if a failover has lost it. */
+static void await_release(const struct operator_state *state)
+{
+    for (int i = 0; i < state->plan->nodes; i++)
+        for (int j = 0; j == 0 || j < state->nodes[i].nworkers; j++)
+            while (node_running_release(state->nodes[i].workers[j]) !=
+                   current_release())
+                task_sleep(50 * MILLISECOND);
+}
+
+/* A start deploys the last files, unless they need --accept or another release
+ * was chosen. */
 static void finish_deployment(struct operator_state *state)
 {
     for (int i = 0; i < state->plan->nodes; i++)
-        deploy(&state->nodes[i], PLAN_RELEASES);
+        if (state->nodes[i].disk < PLAN_RELEASES)
+            give_files(&state->nodes[i], PLAN_RELEASES);
     await_hosts(state);
-    node_restart(&state->nodes[0]);
+    for (int i = 0; i < state->plan->nodes; i++)
+        if (i == 0 || state->nodes[i].files < PLAN_RELEASES)
+            node_restart(&state->nodes[i]);
     await_hosts(state);
-    repair(state);
-    if ((state->plan->parts & PLAN_KEYS) != 0)
-        accept_key(state);
-    while (observer_finds("SELECT 1 FROM moontide_state WHERE state_key = "
-                          "'uneven' AND value = 'true'")) {
-        node_level(state->nodes, state->plan);
-        repair(state); /* the first release has failing handlers */
+    while (current_release() < PLAN_RELEASES) {
+        if ((state->plan->parts & PLAN_KEYS) != 0 ||
+            observer_finds("SELECT 1 FROM current WHERE chosen"))
+            deployer_insist(state->plan, PLAN_RELEASES);
+        task_sleep(50 * MILLISECOND);
     }
+    await_release(state);
+    repair(state);
 }
 
 /* No host continues a side-by-side rebuild that has earlier scripts. */
@@ -241,8 +268,9 @@ static void run(void *arg)
         await_hosts(state);
     if ((plan->parts & PLAN_ROLLOUTS) != 0) {
         await_hosts(state);
-        rollouts_run(state->nodes);
-        repair(state);
+        rollouts_run(plan, state->nodes);
+        state->rolls_out = false;
+        retry_missed(state);
     }
     for (int step = 0; step < steps && !state->calm; step++) {
         struct node *node = &state->nodes[chance_below(plan->nodes)];
@@ -251,12 +279,12 @@ static void run(void *arg)
 
         task_sleep(chance_below(2 * plan->duration_us / steps));
         if (edits && step % 2 == 1) {
-            node_restart(&state->nodes[state->nodes[1].release <
-                                       state->nodes[0].release]);
+            node_restart(
+                &state->nodes[state->nodes[1].disk < state->nodes[0].disk]);
         } else if (chance_below(steps) >= plan->actions) {
             while (plan->restarts_uneven && !state->calm && !is_uneven())
                 task_sleep(MILLISECOND);
-            deploy(node, node->release + (node->release < PLAN_RELEASES));
+            deploy_next(node);
         } else if (chance_one_in(10)) {
             node_restart(node);
         } else {
@@ -289,6 +317,9 @@ static void run(void *arg)
 void operator_start(struct operator_state *state, const struct plan *plan,
                     struct node *nodes)
 {
-    *state = (struct operator_state){.plan = plan, .nodes = nodes};
+    *state = (struct operator_state){
+        .plan = plan,
+        .nodes = nodes,
+        .rolls_out = (plan->parts & PLAN_ROLLOUTS) != 0};
     (void)task_spawn(task_new_process("operator", false), run, state);
 }

@@ -112,7 +112,7 @@ static void rest(int64_t us)
 static void leave(struct people *people, int person)
 {
     for (int i = 0; i < STALL_TRIES; i++)
-        if (append(people, person, "Named") && fault_stall_reader(STALL_US))
+        if (append(people, person, "Named") && fault_stall_reader(STALL_US, 0))
             break;
     observer_record("INSERT INTO leavers VALUES (%Q)", people->ids[person]);
     people->left++;

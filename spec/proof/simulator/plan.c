@@ -49,12 +49,13 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 /* These seeds, and every nineteenth one after them, crash in a script. */
 #define CRASH_SEEDS_FIRST 95
 #define CRASH_SEEDS_LAST  106
-/* These seeds, and every seventh one after them, roll a release back. */
-#define ROLLOUT_SEEDS_FIRST 107
-#define ROLLOUT_SEEDS_LAST  114
-/* These seeds, and every 23rd one after them, withdraw a canary. */
-#define CANARY_SEEDS_FIRST 115
-#define CANARY_SEEDS_LAST  117
+/* These seeds have one opening of rollouts.c each, like every 23rd one after
+ * them. */
+#define OPENING_SEEDS_FIRST 107
+#define OPENING_SEEDS_LAST  (OPENING_SEEDS_FIRST + PLAN_OPENINGS - 1)
+/* These seeds, and every seventh one after them, roll out at random. */
+#define ROLLOUT_SEEDS_FIRST 116
+#define ROLLOUT_SEEDS_LAST  117
 /* These seeds, and every eleventh one after them, run a saga with calls. */
 #define CALL_SEEDS_FIRST 118
 #define CALL_SEEDS_LAST  123
@@ -125,28 +126,37 @@ static void plan_changes(struct plan *plan)
     plan->faults.kinds &= (1U << FAULT_FREEZE) - 1;
 }
 
-/* The orchestrator chooses the crashes, because a long one is a rollback. */
+/* A denial would cut off only the hosts that send that statement. */
 static void plan_rollouts(struct plan *plan)
 {
     plan_changes(plan);
+    plan->nodes = 2 + chance_below(2);
+    plan->workers[0] = chance_below(PLAN_WORKERS + 1);
+    plan->workers[2] = chance_below(2);
     plan->parts = PLAN_ROLLOUTS;
     plan->deploys = false;
-    plan->duration_us = 25 * CLOCK_SECOND;
+    plan->duration_us = 40 * CLOCK_SECOND;
     plan->requests = 80;
-    plan->faults.kinds &= (1U << FAULT_KILL_BEFORE) - 1;
+    plan->faults.kinds = (unsigned)chance_below(1 << FAULT_DENY);
+    plan->faults.odds *= 4;
+    plan->opening = PLAN_OPENINGS;
+    plan->lacks_broker = chance_one_in(5);
 }
 
-/* Three consecutive seeds have each kind of absence. */
-static void plan_withdrawal(struct plan *plan, uint64_t seed)
+/* Other faults would make hosts wait again, and hide an early deployment. */
+static void plan_opening(struct plan *plan, enum plan_opening opening)
 {
     plan_rollouts(plan);
-    plan->duration_us = 35 * CLOCK_SECOND;
-    plan->absence = (enum plan_absence)(PLAN_BRIEF_ABSENCE + seed % 3);
-    /* A lost connection would restart the wait, and hide the outage's part. */
-    if (plan->absence != PLAN_BRIEF_ABSENCE)
-        plan->faults = (struct fault_plan){.odds = 0};
-    if (plan->absence == PLAN_FROZEN_OLD_HOST)
-        plan->workers[0] = 0; /* a supervisor would replace a frozen worker */
+    plan->opening = opening;
+    plan->nodes = opening == PLAN_SECOND_CANARY ? 3 : 2;
+    plan->workers[0] = opening == PLAN_STALLED_WORKERS ? 1 : 0;
+    plan->workers[1] = 1;
+    if (opening != PLAN_STALLED_WORKERS) {
+        plan->duration_us = 15 * CLOCK_SECOND;
+        plan->requests = 40;
+    }
+    plan->faults = (struct fault_plan){.odds = 0};
+    plan->lacks_broker = opening == PLAN_UNRUNNABLE_RELEASE;
 }
 
 /* Sagas and extras save their checkpoints too rarely to release a stream. */
@@ -256,9 +266,10 @@ void plan_draw(struct plan *plan, uint64_t seed)
     else if (seed >= CALL_SEEDS_FIRST &&
              (seed <= CALL_SEEDS_LAST || seed % 11 == 0))
         plan_calls(plan, seed);
-    else if (seed >= CANARY_SEEDS_FIRST &&
-             (seed <= CANARY_SEEDS_LAST || seed % 23 == 0))
-        plan_withdrawal(plan, seed);
+    else if (seed >= OPENING_SEEDS_FIRST &&
+             (seed <= OPENING_SEEDS_LAST || seed % 23 == 0))
+        plan_opening(plan, (enum plan_opening)((seed - OPENING_SEEDS_FIRST) %
+                                               PLAN_OPENINGS));
     else if (seed >= ROLLOUT_SEEDS_FIRST &&
              (seed <= ROLLOUT_SEEDS_LAST || seed % 7 == 0))
         plan_rollouts(plan);
@@ -324,7 +335,7 @@ const struct settings *plan_settings(const struct plan *plan, int release)
     set_number("MOONTIDE_OUTBOX_BATCH", plan->batch, "");
     set_number("MOONTIDE_PARTITIONS", plan->partitions, "");
     set_number("MOONTIDE_LEASE_DURATION", PLAN_LEASE_US / 1000, "ms");
-    if (plan->absence != PLAN_NO_ABANDONING)
+    if ((plan->parts & PLAN_ROLLOUTS) != 0)
         set_number("MOONTIDE_DEPLOY_ABANDON_AFTER", PLAN_ABANDON_US / 1000,
                    "ms");
     (void)snprintf(path, sizeof(path), "%s/%d-%u/moontide.conf.lua",
@@ -333,5 +344,8 @@ const struct settings *plan_settings(const struct plan *plan, int release)
     if (settings_load(&source, settings, &diag) != STATUS_OK)
         trace_fail("%s", diag.message);
     settings->features = features_all;
+    if (plan->lacks_broker && release < PLAN_RELEASES)
+        connector_settings_broker(&settings->connectors, "spare")
+            ->name = "other";
     return settings;
 }

@@ -13,8 +13,8 @@
 #define PLAN_WORKERS  2
 #define PLAN_RELEASES 3
 #define PLAN_LEASE_US (2 * CLOCK_SECOND)
-/* deploy.abandon_after, in the runs that withdraw a canary. */
-#define PLAN_ABANDON_US (3 * PLAN_LEASE_US)
+/* deploy.abandon_after, in runs with PLAN_ROLLOUTS. */
+#define PLAN_ABANDON_US (4 * PLAN_LEASE_US)
 
 /** The optional files of app/handlers. Only the first two and the last can be
  * combined. */
@@ -31,12 +31,18 @@ enum plan_part {
     PLAN_LETTERS = 512
 };
 
-/** What happens while a canary is absent for the first time. */
-enum plan_absence {
-    PLAN_NO_ABANDONING, /* deploy.abandon_after is off */
-    PLAN_BRIEF_ABSENCE,
-    PLAN_FULL_DISK,
-    PLAN_FROZEN_OLD_HOST
+/** The sequence with which rollouts.c begins. */
+enum plan_opening {
+    PLAN_WITHDRAWAL_IN_OUTAGE,
+    PLAN_WITHDRAWAL_IN_FREEZE,
+    PLAN_SECOND_CANARY,
+    PLAN_UNDONE_ROLLOUT,
+    PLAN_CHOSEN_RELEASE,
+    PLAN_RELOADED_RELEASE,
+    PLAN_UNRUNNABLE_RELEASE,
+    PLAN_INTERRUPTIONS,
+    PLAN_STALLED_WORKERS,
+    PLAN_OPENINGS /* random steps */
 };
 
 struct plan {
@@ -57,7 +63,8 @@ struct plan {
     bool groups;          /* the client also sends several commands at once */
     bool only_rebuilds;   /* the operator has no other actions */
     unsigned parts;       /* enum plan_part */
-    enum plan_absence absence;
+    enum plan_opening opening;
+    bool lacks_broker; /* only the settings of the last release have `spare` */
     struct fault_plan faults;
 };
 

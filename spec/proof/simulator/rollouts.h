@@ -1,14 +1,16 @@
 /*
- * Rollouts -- an orchestrator that tries the second release as a canary, rolls
- * it out, back and out again. It only starts and stops hosts. With
- * deploy.abandon_after, it withdraws the canary and restarts no old host.
+ * Rollouts -- an orchestrator that starts, reloads, stops, kills and freezes
+ * hosts with different files, and runs `deploy` and `rollback`, in random
+ * order. After a few steps, it lets the hosts settle. referee.h and
+ * app/rollouts.sql have the rules.
  */
 #ifndef SPEC_SIMULATOR_ROLLOUTS_H
 #define SPEC_SIMULATOR_ROLLOUTS_H
 
 #include "node.h"
 
-/** Takes two nodes that run the first release. */
-void rollouts_run(struct node *nodes);
+/** Takes nodes that run the first release. It returns after plan->duration_us,
+ * when all of them run again. */
+void rollouts_run(const struct plan *plan, struct node *nodes);
 
 #endif

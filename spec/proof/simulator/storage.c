@@ -1,10 +1,13 @@
 #include "storage.h"
 
 #include "chance.h"
+#include "database.h"
 #include "fault.h"
+#include "files.h"
 #include "json_functions.h"
 #include "node.h"
 #include "observer.h"
+#include "referee.h"
 #include "task.h"
 #include "trace.h"
 
@@ -37,25 +40,42 @@ static void current_instance(sqlite3_context *context, int count,
     sqlite3_result_text(context, task_process()->instance, -1, NULL);
 }
 
-static void declared_version(sqlite3_context *context, int count,
-                             sqlite3_value **args)
+static void current_transaction(sqlite3_context *context, int count,
+                                sqlite3_value **args)
 {
-    const char *version = node_declared_version(
-        task_process()->worker, (const char *)sqlite3_value_text(args[0]));
-
-    (void)count;
-    sqlite3_result_text(context, version, -1, NULL);
+    (void)count, (void)args;
+    sqlite3_result_int(context, database_transaction());
 }
 
-static void is_reloading(sqlite3_context *context, int count,
-                         sqlite3_value **args)
+static void running_release(sqlite3_context *context, int count,
+                            sqlite3_value **args)
 {
-    const struct node_worker *worker = task_process()->worker;
-
     (void)count, (void)args;
-    sqlite3_result_int(context, worker != NULL &&
-                                    (worker->deploys ||
-                                     attempt_slot_is_reloading(&worker->slot)));
+    sqlite3_result_int(context, node_running_release(task_process()->worker));
+}
+
+static void release_of(sqlite3_context *context, int count,
+                       sqlite3_value **args)
+{
+    (void)count;
+    sqlite3_result_int(
+        context, files_release_of((const char *)sqlite3_value_text(args[0])));
+}
+
+/* offered(release, origin, accepts) */
+static void offered(sqlite3_context *context, int count, sqlite3_value **args)
+{
+    (void)context, (void)count;
+    referee_judge_offer(sqlite3_value_int(args[0]),
+                        (const char *)sqlite3_value_text(args[1]),
+                        sqlite3_value_int(args[2]) != 0);
+}
+
+static void deployment_reached(sqlite3_context *context, int count,
+                               sqlite3_value **args)
+{
+    (void)context, (void)count;
+    fault_deployment_reached((const char *)sqlite3_value_text(args[0]));
 }
 
 static void lease_taken(sqlite3_context *context, int count,
@@ -91,27 +111,33 @@ static void is_calm(sqlite3_context *context, int count, sqlite3_value **args)
     sqlite3_result_int(context, fault_is_calm());
 }
 
-/* The application and the triggers in rules.sql call these functions. */
+/* The application and the triggers of the rules call these functions. */
 static int add_functions(sqlite3 *db, char **error,
                          const sqlite3_api_routines *api)
 {
+    static const struct {
+        const char *name;
+        int count;
+        void (*run)(sqlite3_context *, int, sqlite3_value **);
+    } functions[] = {{"current_instance", 0, current_instance},
+                     {"current_transaction", 0, current_transaction},
+                     {"running_release", 0, running_release},
+                     {"release_of", 1, release_of},
+                     {"offered", 3, offered},
+                     {"deployment_reached", 1, deployment_reached},
+                     {"lease_taken", 1, lease_taken},
+                     {"handling", 2, handling},
+                     {"serve", 4, serve},
+                     {"is_calm", 0, is_calm}};
+    int code = json_functions_add(db) ? SQLITE_OK : SQLITE_ERROR;
+
     (void)error, (void)api;
-    if (!json_functions_add(db) ||
-        sqlite3_create_function(db, "lease_taken", 1, SQLITE_UTF8, NULL,
-                                lease_taken, NULL, NULL) != SQLITE_OK ||
-        sqlite3_create_function(db, "handling", 2, SQLITE_UTF8, NULL, handling,
-                                NULL, NULL) != SQLITE_OK ||
-        sqlite3_create_function(db, "serve", 4, SQLITE_UTF8, NULL, serve, NULL,
-                                NULL) != SQLITE_OK ||
-        sqlite3_create_function(db, "is_calm", 0, SQLITE_UTF8, NULL, is_calm,
-                                NULL, NULL) != SQLITE_OK ||
-        sqlite3_create_function(db, "is_reloading", 0, SQLITE_UTF8, NULL,
-                                is_reloading, NULL, NULL) != SQLITE_OK ||
-        sqlite3_create_function(db, "declared_version", 1, SQLITE_UTF8, NULL,
-                                declared_version, NULL, NULL) != SQLITE_OK)
-        return SQLITE_ERROR;
-    return sqlite3_create_function(db, "current_instance", 0, SQLITE_UTF8, NULL,
-                                   current_instance, NULL, NULL);
+    for (size_t i = 0;
+         code == SQLITE_OK && i < sizeof(functions) / sizeof(*functions); i++)
+        code = sqlite3_create_function(db, functions[i].name,
+                                       functions[i].count, SQLITE_UTF8, NULL,
+                                       functions[i].run, NULL, NULL);
+    return code;
 }
 
 void storage_open(void)

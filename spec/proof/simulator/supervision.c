@@ -4,6 +4,7 @@
 #include "base/backoff.h"
 #include "engine/partition/instance.h"
 #include "engine/recovery/crash_record.h"
+#include "engine/rows/worker_row.h"
 #include "node.h"
 #include "observer.h"
 #include "refusal.h"
@@ -17,7 +18,6 @@ struct supervisor {
     struct node *node;
     const struct settings *settings;
     struct application app;
-    char id[UUID_TEXT_LEN + 1];
     bool connected;
     struct mark_keeper marks;
     struct compactor compactor;
@@ -68,6 +68,21 @@ static enum status beat(struct supervisor *s, struct diag *diag)
     return status;
 }
 
+static enum status linger(struct supervisor *s, const char *id,
+                          struct diag *diag)
+{
+    struct db *db = s->app.db;
+    int64_t now = 0;
+    enum status status = db_begin(db, diag);
+
+    if (status == STATUS_OK)
+        status = db_now(db, &now, diag);
+    if (status == STATUS_OK)
+        status = worker_row_linger(db, id, now + s->settings->lease_duration_us,
+                                   diag);
+    return db_end(db, status, diag);
+}
+
 static enum status record_exit(struct supervisor *s,
                                const struct node_worker *worker,
                                struct diag *diag)
@@ -82,6 +97,8 @@ static enum status record_exit(struct supervisor *s,
     if (attempt_slot_read(&worker->slot, &attempt))
         status = crash_record_attempt(&env, id, &attempt, &end, &recorded,
                                       diag);
+    if (status == STATUS_OK && !s->node->stop)
+        status = linger(s, id, diag);
     return status == STATUS_OK ? instance_end(s->app.db, &id, 1, diag) : status;
 }
 
@@ -99,7 +116,7 @@ static enum status replace_workers(struct supervisor *s, struct diag *diag)
         if (worker != NULL)
             observer_record("INSERT INTO replaced_workers DEFAULT VALUES");
         node->workers[i] = NULL;
-        if (!node->stop && (i == 0 || node->deployed != 0))
+        if (!node->stop && (i == 0 || node->started))
             node_spawn_worker(node, i);
     }
     return STATUS_OK;
@@ -148,9 +165,8 @@ void supervision_run(void *node)
     struct backoff backoff = backoff_make(POLL_US, 5 * CLOCK_SECOND);
     struct diag diag;
 
-    s.settings = plan_settings(s.node->plan, s.node->release);
-    instance_new_id(&(struct uuid_source){.left = 0}, s.id);
-    mark_keeper_init(&s.marks, s.settings, s.id);
+    s.settings = s.node->settings;
+    mark_keeper_init(&s.marks, s.settings, s.node->id);
     while (!s.node->stop || has_workers(s.node)) {
         enum status status = work(&s, &diag);
         int64_t due = mark_keeper_due(&s.marks) - clock_monotonic();

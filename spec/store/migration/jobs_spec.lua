@@ -123,6 +123,40 @@ scenario.each(function(database)
       assert.equal(0, app:count "MOONTIDE_STATE WHERE kind = 'job-route' AND name = ''")
     end)
 
+    it("turns routes and gaps into subscriptions, and keeps the periods without jobs", function()
+      app.db:execute [[INSERT INTO MOONTIDE_STATE VALUES
+        ('job-gap', 'tasks', 'a 1', '{"since":1000000,"until":2000000,"recorded":true,"type":"task.Due"}'),
+        ('job-gap', 'tasks', 'a 3', '{"since":3000000,"until":4000000,"recorded":true,"type":"task.Due"}'),
+        ('job-gap', 'gone', 'a 0', '{"since":5000000,"until":0,"recorded":true,"type":"task.Due"}'),
+        ('job-gap', 'damaged', 'a 0', '{'),
+        ('job-route', 'task.Due', 'later', 'version
+first "name"
+second
++')]]
+      assert.matches("'later' has no handler for events of type 'task.Due'", app:moontide("plan").out)
+      app:ok("schema", "upgrade")
+      assert.equal("damaged",
+        app.db:value "SELECT name FROM MOONTIDE_STATE WHERE kind IN ('job-gap', 'job-route', 'job-listener')")
+      assert.matches([=["former":["first \"name\"","second"]]=],
+        app.db:query("SELECT value FROM MOONTIDE_STATE WHERE state_key = 'later'")[1].value, 1, true)
+      local plan = app:moontide("plan").out
+      for _, period in ipairs { "01.000000Z --until 1970-01-01T00:00:02", "03.000000Z --until 1970-01-01T00:00:04" } do
+        assert.matches("replay tasks --missing --type task.Due --since 1970-01-01T00:00:" .. period, plan, 1, true)
+      end
+      app:ok("emit", { stdin = '{"type":"task.Due","key":"new","payload":{"n":"x"}}' })
+      assert.equal("gone\nlater\ntasks",
+        app.db:value "SELECT listener FROM MOONTIDE_JOBS WHERE ordering_key = 'new' ORDER BY listener")
+    end)
+
+    it("lets a listener's former name claim jobs again, and keeps a real wait", function()
+      local update = "UPDATE MOONTIDE_JOB_LISTENERS SET rate_at = '%s' WHERE listener = '%s'"
+      app.db:execute(update:format(database:moment "3019-01-01T00:00:00.000000Z", "tasks"))
+      app.db:execute(update:format(database:moment "2040-01-01T00:00:00.000000Z", "urgent"))
+      app:ok("schema", "upgrade")
+      assert.equal("urgent", app.db:value [[SELECT listener FROM MOONTIDE_JOB_LISTENERS
+        WHERE listener IN ('tasks', 'urgent') AND rate_at IS NOT NULL]])
+    end)
+
     if database.name == "postgres" then
       it("sets the autovacuum options of a new schema, except on a table that the user has tuned", function()
         local function options(on, name)

@@ -58,7 +58,7 @@ scenario.each(function(database)
     edit("handlers/changes.lua", '"new%-name" { renamed_from = "old%-name",', '"old-name" {')
     edit("handlers/changes.lua", "revision = 1,%s*upcast = [^\n]*", "")
     local words = compare()
-    assert.truthy(words["declaration rebuilt"])
+    assert.truthy(words["side-by-side rebuilt"])
     assert.truthy(words["state toll"])
   end)
 

@@ -136,7 +136,7 @@ dialect.each(function(database)
 
       it("refuses resume --accept, and continues under the former name", function()
         rename "store"
-        assert.matches("DECLARATION_CHANGED", app:moontide("run", "--until-idle").err)
+        assert.matches("plan/totals", app:fails(3, "run", "--until-idle"))
         refuses("resume", "seen", "--accept")
         rename "shop"
         app:drain()
@@ -150,7 +150,7 @@ dialect.each(function(database)
         app:drain()
         assert.same({ A = "1 2 3 4" }, app:seen())
         rename("store", 'key = function(event) return event.aggregate_id end,')
-        assert.matches("DECLARATION_CHANGED", app:moontide("run", "--until-idle").err)
+        assert.matches("plan/declaration", app:fails(3, "run", "--until-idle"))
         app:ok("resume", "seen", "--accept")
       end)
 
@@ -204,14 +204,15 @@ dialect.each(function(database)
     end)
 
     it("does not repeat a listener's effects after the source is renamed", function()
-      local function run_as(name)
+      local function run_as(name, deploys)
         app:write("handlers/shop.lua", ([[local moontide = require "moontide"
           return { moontide.source %q { %s }, moontide.listener "mail" { source = "table:%s", start = "beginning",
             on = { Added = function(event) print("sent " .. event.payload.n) end } } }]])
           :format(name, app.fields .. app.rule, name))
+        if deploys then app:ok("deploy", "--accept") end
         return app:moontide("run", "--until-idle").err
       end
-      assert.matches("sent 3", run_as "shop")
+      assert.matches("sent 3", run_as("shop", true))
       local refused = run_as "store"
       assert.matches("listener 'mail' has checkpoints of the source 'shop'", refused)
       assert.not_matches("sent", refused)
@@ -225,6 +226,7 @@ dialect.each(function(database)
         source = { "event-store", "table:shop" }, tables = "t.sql",
         reset = function(ctx) ctx:execute "DELETE FROM applied" end,
         on = { Added = function(event, ctx) ctx:execute("INSERT INTO applied VALUES (?)", event.payload.n) end } }]])
+      app:ok("deploy", "--accept")
       app:drain()
       app.shop:execute "ALTER TABLE events RENAME TO hidden"
       local host = app:start "run"

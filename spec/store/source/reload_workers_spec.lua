@@ -4,13 +4,12 @@ local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local source = require "spec.support.source"
 
-local CONFIG = 'partitions = 4, reload = { watch = false }, lease = { duration = "10m", rebalance = "100ms" }'
-local OWNERS = "FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER'"
+local CONFIG = 'partitions = 4, lease = { duration = "10m", rebalance = "100ms" }'
+local DEPLOYED = "SELECT count(*) FROM MOONTIDE_RELEASES WHERE state = 'DEPLOYED'"
 
 -- Only the owner of a reader's first partition searches for late rows, so it takes several to involve both workers.
 local READERS = 8
 
--- A reload that drops a type fences the old worker at once. One that only adds a type lets it keep running.
 local CHANGES = { { name = "replaces a type", types = { "New" } }, { name = "adds a type", types = { "Old", "New" } } }
 
 local function readers(types)
@@ -39,26 +38,20 @@ dialect.only("postgres", function(database)
         "SELECT count(DISTINCT (consumer_name, instance_id)), count(instance_id) FROM PARTITION_OWNERSHIP",
         ("%d|%d"):format(2 * READERS, 4 * READERS))
 
-      -- The supervisor stops after its order to the first worker, so the second one keeps the old scripts.
-      local before = app.db:value("SELECT max(loaded_at) " .. OWNERS)
-      local lock = app.db:hold(("BEGIN; SELECT 1 %s FOR UPDATE;"):format(OWNERS))
+      -- The second worker keeps the old scripts, because it is stopped between two transactions.
+      local late = host:workers()[2]
+      await.frozen(host, app.db)
+      host:signal "CONT"
+      assert(process.signal(host:workers()[1], "CONT"))
       app:declare(app.fields, readers(change.types))
       local reload = app:start "reload"
-      await.state(host, "the deployment", lock.blocks)
-      await.state(host, "a stop between heartbeats", function()
-        host:signal "STOP"
-        if pcall(app.db.value, app.db, "SELECT 1 FROM PARTITION_INSTANCES FOR UPDATE NOWAIT") then return true end
-        host:signal "CONT"
-      end)
-      lock.release()
-      await.value(host, app.db, ("SELECT count(*) %s AND loaded_at > '%s'"):format(OWNERS, before), READERS)
+      await.value(host, app.db, DEPLOYED, 2)
 
       local rows = { { "A", 2, at = 2, type = "'New'" } }
       for i = 1, 20 do rows[i + 1] = { "K" .. i, i, type = "'New'" } end
       app:add(rows)
       await.state(host, "rows of the new type", function() return app:count "seen" > 0 end)
-      process.pause(3000) -- time for a search for late rows
-      host:signal "CONT"
+      assert(process.signal(late, "CONT"))
       assert.equal(0, reload:wait(60).code, host:err())
       await.value(host, app.db, "SELECT count(*) FROM MOONTIDE_SOURCE_GAPS", 0)
       host:signal "TERM"

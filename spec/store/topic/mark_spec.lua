@@ -152,6 +152,7 @@ dialect.only("postgres", function(database)
 
   it("a consumer that catches up stops below an open append, and applies it in order", function()
     local handler = app:read "handlers/ledger.lua"
+    app:write("handlers/stays.lua", 'return require("moontide").projection "stays" { on = { None = function() end } }')
     app:write("handlers/ledger.lua", (handler:gsub('"ledger" {', '"another" {')))
     app:append(many(499), "--batch", "100")
     app:ok("run", "--until-idle")

@@ -16,8 +16,9 @@
 #include <cmocka.h>
 
 static const struct channel_message from_worker[] = {
-    {CHANNEL_READY, 3, {"postgresql://x@h/d", 18}},
+    {CHANNEL_READY, 0, {"postgresql://x@h/d", 18}},
     {CHANNEL_FAILED, STATUS_CONFIG, {"handlers/a.lua:3: \xc3\xa9", 20}},
+    {CHANNEL_OUTCOME, STATUS_OK, {"switched\0a.lua\0[]", 17}},
     {CHANNEL_WROTE, 1, {"", 0}},
     {CHANNEL_STOPPED, 0, {"", 0}},
 };
@@ -149,6 +150,8 @@ static void what_no_worker_sends_is_refused(void **state)
     refused(9, 255, 0, "", 0);
     refused(9, CHANNEL_STOP, 0, "", 0); /* only the supervisor may send it */
     refused(9, CHANNEL_WAKE, 0, "", 0);
+    refused(9, CHANNEL_FILES, 0, "", 0);
+    refused(9 + 5000, CHANNEL_RELEASE, 0, large, 5000);
     refused(9, CHANNEL_READY, -1, "", 0);
     refused(9, CHANNEL_READY, INT64_MAX, "", 0);
     refused(9, CHANNEL_FAILED, 0, "", 0); /* OK is no failure */
@@ -243,6 +246,51 @@ static void a_hint_is_dropped_whole_if_the_socket_is_full(void **state)
     channel_reader_free(&reader);
 }
 
+static void a_bundle_may_be_large_and_hold_any_bytes(void **state)
+{
+    struct channel_reader reader = {.start = 0};
+    struct buffer bundle = BUFFER_EMPTY, text = BUFFER_EMPTY;
+    struct buffer bytes = BUFFER_EMPTY;
+    struct channel_message message;
+    bool found;
+
+    (void)state;
+    for (int i = 0; i < 2 * CHANNEL_TEXT_MAX; i++)
+        buffer_append_char(&bundle, (char)i);
+    channel_add_field(&text, TEXT_LITERAL("host"));
+    channel_add_field(&text, TEXT_LITERAL(""));
+    buffer_append_text(&text, buffer_text(&bundle));
+    channel_write(&bytes, &(struct channel_message){CHANNEL_FILES, -1,
+                                                    buffer_text(&text)});
+    channel_reader_add(&reader, bytes.data, bytes.len);
+    assert_int_equal(channel_reader_next(&reader, CHANNEL_SUPERVISOR, &message,
+                                         &found, NULL),
+                     STATUS_OK);
+    assert_true(found);
+    assert_true(text_equal(channel_field(&message.text), TEXT_LITERAL("host")));
+    assert_int_equal(channel_field(&message.text).len, 0);
+    assert_true(text_equal(message.text, buffer_text(&bundle)));
+    channel_reader_free(&reader);
+    buffer_free(&bytes);
+    buffer_free(&text);
+    buffer_free(&bundle);
+}
+
+static void a_damaged_report_has_terminated_strings(void **state)
+{
+    struct channel_report report;
+    char bytes[sizeof(report)];
+
+    (void)state;
+    memset(bytes, 'x', sizeof(bytes));
+    channel_report_read((struct text){bytes, sizeof(bytes)}, &report);
+    assert_int_equal(strlen(report.id), UUID_TEXT_LEN);
+    assert_int_equal(strlen(report.files), DIGEST_LEN);
+    assert_int_equal(strlen(report.refusal), DIAG_MESSAGE_SIZE - 1);
+    channel_report_read((struct text){bytes, 3}, &report);
+    assert_string_equal(report.id, "");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -252,6 +300,8 @@ int main(void)
         cmocka_unit_test(a_text_that_is_too_long_is_cut_between_characters),
         cmocka_unit_test(a_message_goes_through_a_socket_and_its_loss_is_told),
         cmocka_unit_test(a_hint_is_dropped_whole_if_the_socket_is_full),
+        cmocka_unit_test(a_bundle_may_be_large_and_hold_any_bytes),
+        cmocka_unit_test(a_damaged_report_has_terminated_strings),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -195,8 +195,10 @@ static void a_borrowers_lock_wait_survives_a_rollback(void **state)
     f->db = owner;
 }
 
-static enum status at_most_three(struct db_rows *row, struct diag *diag)
+static enum status at_most_three(void *arg, struct db_rows *row,
+                                 struct diag *diag)
 {
+    (void)arg;
     return db_get_int64(row, 0) <= 3 ? STATUS_OK
                                      : diag_set(diag, STATUS_REFUSED, "full");
 }
@@ -206,8 +208,11 @@ static void guard(struct fixture *f, const struct db_sql *count,
 {
     const bool counts = (db_abilities(f->db) & DB_SEES_EARLIER) != 0;
 
-    db_guard(f->db,
-             &(struct db_guard){count, at_most_three, counts ? fits : NULL, 3});
+    db_guard(f->db, &(struct db_guard){.query = count,
+                                       .judge = at_most_three,
+                                       .assertion = counts ? fits : NULL,
+                                       .params = {db_integer(3)},
+                                       .assertion_params = 1});
 }
 
 static void check_guard_is_free(struct fixture *f, bool reads)
@@ -264,6 +269,8 @@ static void a_guard_prevents_a_commit_even_if_it_was_dropped(void **state)
     assert_int_equal(status, STATUS_REFUSED);
     assert_string_equal(db_guard_failure(f->db)->message, "full");
     assert_int_equal(db_begin(f->db, &f->diag), STATUS_REFUSED);
+    db_guard_end(f->db);
+    assert_int_equal(number(f, "SELECT max(a) FROM t"), 3);
 }
 
 int main(void)

@@ -87,9 +87,8 @@ static enum status move(struct ground *g, const struct members *members,
             .undelivered = c == 1 && expects_undelivered,
         };
     begin(g->f);
-    status = checkpoint_moves_queue(g->f->db, SOURCE, instance,
-                                    CHECKPOINT_LOCK_AND_MOVE, moves, CONSUMERS,
-                                    TARGET, &bloat, &g->f->diag);
+    status = checkpoint_moves_queue(g->f->db, SOURCE, instance, moves,
+                                    CONSUMERS, TARGET, &bloat, &g->f->diag);
     if (status == STATUS_OK)
         status = db_commit(g->f->db, NULL, &g->f->diag);
     db_rollback(g->f->db);

@@ -16,7 +16,8 @@ static struct fingerprint make(const char *sources, const char *key,
     memcpy(f.part[FINGERPRINT_SOURCES], sources, strlen(sources) + 1);
     memcpy(f.part[FINGERPRINT_KEY], key, strlen(key) + 1);
     memcpy(f.part[FINGERPRINT_SHAPE], shape, strlen(shape) + 1);
-    fingerprint_set_code(&f, revision, code);
+    fingerprint_set_code(f.part[FINGERPRINT_CODE], revision, code);
+    fingerprint_set_code(f.files, revision, code);
     return f;
 }
 

@@ -60,7 +60,8 @@ static void every_wrong_member_is_named(void **state)
          "unknown key zzz; expected one of: source, aggregates, on, "
          "on_missing_history, retry, on_error, distribution, id, starts, "
          "unknown, initial, deadlines, start, steps, on_end, associations, "
-         "renamed_from, revision, upcast, restart, cancels, on_cancel_refused"},
+         "renamed_from, revision, upcast, restart, cancels, on_cancel_refused, "
+         "on_rebuild"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, initial = {}",
          "initial is a table; it must be a function"},
     };

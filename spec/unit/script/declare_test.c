@@ -154,11 +154,9 @@ static void every_wrong_member_is_named(void **state)
                    "source, aggregates, key, on, on_missing_history, retry, "
                    "on_error, distribution, revision, on_change, fields, "
                    "initial, table, topic, changes, renamed_from");
-    expect_refused(
-        ON ", on_change = 'rebuilt'",
-        "projection \"p\": on_change is \"rebuilt\"; it must be \"rebuild\", "
-        "or omitted to halt the projection when its declaration changes; a "
-        "projection also accepts \"side-by-side\"");
+    expect_refused(ON ", on_change = 'rebuilt'",
+                   "projection \"p\": on_change is \"rebuilt\"; it must be "
+                   "\"continue\", \"rebuild\" or \"side-by-side\"");
     expect_refused(ON ", retry = 3",
                    "projection \"p\": retry is a number; it must be a table "
                    "like { attempts = 5, delay = \"1s\" }");

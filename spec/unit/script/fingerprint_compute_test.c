@@ -62,7 +62,8 @@ static int remove_one(const char *path, const struct stat *info, int type,
     return remove(path);
 }
 
-/* The fingerprint of projection "p". */
+/* The fingerprint of projection "p", with the digest of its files as its code.
+ */
 static struct fingerprint load(const struct loading *loading)
 {
     struct script_options options = {
@@ -95,6 +96,9 @@ static struct fingerprint load(const struct loading *loading)
     for (int p = 0; p < FINGERPRINT_PARTS; p++)
         assert_true(strlen(fingerprint.part[p]) >= 20 &&
                     strlen(fingerprint.part[p]) <= FINGERPRINT_PART_MAX);
+    /* spec/app/rebuild/follow_spec.lua tests the code part itself. */
+    memcpy(fingerprint.part[FINGERPRINT_CODE], fingerprint.files,
+           sizeof(fingerprint.files));
     script_close(script);
     assert_int_equal(nftw(folder, remove_one, 8, FTW_DEPTH | FTW_PHYS), 0);
     return fingerprint;

@@ -130,6 +130,7 @@ static void a_bundle_is_the_same_version_with_its_folder_gone(void **state)
     again = load(place, buffer_text(&bundle));
     assert_same(read, again);
     script_bundle(again, &second);
+    assert_true(text_equal(buffer_text(&bundle), buffer_text(&second)));
     script_close(again);
     again = load(place, buffer_text(&second));
     assert_same(read, again);
@@ -175,9 +176,32 @@ static void damaged_bytes_are_refused_or_another_bundle(void **state)
     script_close(script);
 }
 
+/* Databases hold these bytes and this digest, so neither may ever change. */
+static void a_stored_bundle_keeps_its_digest(void **state)
+{
+    static const char stored[] =
+        "MTB2\1\0\0\0"
+        "\1\0\0\0\7\0\0\0h/a.lua\11\0\0\0return {}\0\0\0\0"
+        "\0\0\0\0"
+        "\1\0\0\0\2\0\0\0{}\0\0\0\0\0\0\0\0";
+    char version[DIGEST_LEN + 1];
+    struct source_set *set;
+    struct diag diag;
+
+    (void)state;
+    assert_int_equal(
+        source_bundle_read((struct text){stored, sizeof(stored) - 1}, &set,
+                           &diag),
+        STATUS_OK);
+    source_set_version(set, version);
+    assert_string_equal(version, "mAj5h7wY3nJxfh0b5rS2VqzP");
+    source_set_free(set);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_stored_bundle_keeps_its_digest),
         cmocka_unit_test_setup_teardown(
             a_bundle_is_the_same_version_with_its_folder_gone, set_up,
             tear_down),

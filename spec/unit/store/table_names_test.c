@@ -13,8 +13,8 @@ static void new_tables_keep_version_1_configurations_valid(void **state)
 
     (void)state;
     names_default(&names);
-    assert_int_equal(FIRST_PREFIXED, 26);
-    for (int id = FIRST_PREFIXED; id < TABLE_COUNT; id++) {
+    assert_int_equal(FIRST_PREFIXED, 25);
+    for (int id = FIRST_PREFIXED; id < TABLE_FIRST_RETIRED; id++) {
         assert_memory_equal(names.table[id], "MOONTIDE_", strlen("MOONTIDE_"));
         assert_true(strlen(names.table[id]) <=
                     strlen(names.table[TABLE_UNDELIVERED]));

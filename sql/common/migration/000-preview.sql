@@ -37,8 +37,10 @@ SELECT i.id, i.saga_type, i.saga_id, i.state_json, i.version, i.completed_at,
   FROM ${saga_instances_table} AS i LEFT JOIN ${saga_revisions_table} AS r ON r.instance_id = i.id
 
 -- statement: state_table
-SELECT kind, name, state_key,
+SELECT replace(kind, 'job-route', 'job-subscription') AS kind, name, state_key,
        CASE kind
+       WHEN 'job-route' THEN '{"release":""}'
+       WHEN 'manifest' THEN replace(value, 'suspended step[', 'removable step[')
        WHEN 'late-success' THEN replace(replace('{"position":#}', '#', value), ' ', ',"raises_after":')
        WHEN 'tag-trigger' THEN replace(replace('{"version":#}', '#', value), ' ', ',"position":')
        WHEN 'renewed-ids' THEN replace(replace('[#]', '#', value), ' ', ',')

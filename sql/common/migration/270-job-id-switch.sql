@@ -1,3 +1,3 @@
--- Delete the switch for the ids of new jobs.
+-- Delete the rosters of job handlers, and the switch for the ids of new jobs.
 -- statement: convert
-DELETE FROM ${state_table} WHERE kind = 'job-route' AND name = ''
+DELETE FROM ${state_table} WHERE kind = 'job-listener' OR (kind = 'job-route' AND name = '')

@@ -1,6 +1,4 @@
--- Has a row while a host or a worker runs.
--- ?1 now  ?2 the time before which a host counts as stopped
-SELECT 1 FROM ${partition_instances_table} WHERE expires_at > ?1::timestamptz
+-- Has a row while a worker runs, starts or is being replaced.
+SELECT 1 FROM ${partition_instances_table} WHERE expires_at > @now
  UNION
-SELECT 1 FROM ${script_versions_table}
- WHERE outcome = 'LIVE' AND seen_at > ?2::timestamptz
+SELECT 1 FROM ${workers_table} WHERE counts_until > @now

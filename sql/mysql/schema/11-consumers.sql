@@ -6,6 +6,7 @@
 -- one from before its last rebuild. old_digests: an earlier release may have
 -- computed them. other_code_at: the sum of the checkpoints when other code was
 -- deployed. saga_table: the table of a saga's instances, unless it is shared.
+-- delivery_name: the name in its delivery ids, which a rename keeps.
 CREATE TABLE IF NOT EXISTS ${consumers_table} (
     id                      CHAR(36) CHARACTER SET ascii COLLATE ascii_bin NOT NULL PRIMARY KEY,
     consumer_type           VARCHAR(32) NOT NULL,
@@ -25,6 +26,7 @@ CREATE TABLE IF NOT EXISTS ${consumers_table} (
     former_code_digest      VARCHAR(31),
     other_code_at           BIGINT,
     saga_table              VARCHAR(63),
+    delivery_name           VARCHAR(255),
     CONSTRAINT uq_${consumers_table} UNIQUE (consumer_type, consumer_name)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;

@@ -6,6 +6,7 @@
 -- one from before its last rebuild. old_digests: an earlier release may have
 -- computed them. other_code_at: the sum of the checkpoints when other code was
 -- deployed. saga_table: the table of a saga's instances, unless it is shared.
+-- delivery_name: the name in its delivery ids, which a rename keeps.
 CREATE TABLE IF NOT EXISTS ${consumers_table} (
     id                      UUID         NOT NULL PRIMARY KEY,
     consumer_type           VARCHAR(32)  COLLATE "C" NOT NULL,
@@ -25,6 +26,7 @@ CREATE TABLE IF NOT EXISTS ${consumers_table} (
     former_code_digest      VARCHAR(31)  COLLATE "C",
     other_code_at           BIGINT,
     saga_table              VARCHAR(63)  COLLATE "C",
+    delivery_name           VARCHAR(255) COLLATE "C",
     CONSTRAINT uq_${consumers_table} UNIQUE (consumer_type, consumer_name)
 );
 

@@ -4,9 +4,9 @@
 -- table, this statement is slower than checkpoints_move.
 -- not for: sqlite mysql
 -- ?1 the moves as JSON (engine/rows/checkpoint_moves.h)  ?2 source
--- ?3 new position, or NULL to only lock them
+-- ?3 new position
 UPDATE ${consumer_checkpoints_table} AS k
-   SET position = coalesce(?3::bigint, k.position)
+   SET position = ?3::bigint
   FROM @moves(?1) AS m,
        LATERAL (SELECT ctid FROM ${consumer_checkpoints_table}
                  WHERE consumer_id = m.id AND source_name = ?2::text

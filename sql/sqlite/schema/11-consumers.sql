@@ -6,6 +6,7 @@
 -- one from before its last rebuild. old_digests: an earlier release may have
 -- computed them. other_code_at: the sum of the checkpoints when other code was
 -- deployed. saga_table: the table of a saga's instances, unless it is shared.
+-- delivery_name: the name in its delivery ids, which a rename keeps.
 CREATE TABLE IF NOT EXISTS ${consumers_table} (
     id                      TEXT NOT NULL PRIMARY KEY,
     consumer_type           TEXT NOT NULL CHECK (length(consumer_type) <= 32),
@@ -25,6 +26,7 @@ CREATE TABLE IF NOT EXISTS ${consumers_table} (
     former_code_digest      TEXT CHECK (length(former_code_digest) <= 31),
     other_code_at           INTEGER,
     saga_table              TEXT CHECK (length(saga_table) <= 63),
+    delivery_name           TEXT CHECK (length(delivery_name) <= 255),
     CONSTRAINT uq_${consumers_table} UNIQUE (consumer_type, consumer_name)
 ) STRICT;
 

@@ -1,12 +1,9 @@
--- One row per schedule. Only hosts whose declaration has the digest `definition`
--- fire it, and they keep seen_at recent. `former` lists earlier digests. `wanted`
--- is the digest of a host that asks to take over. `attempts` counts the emits that
--- have begun and not ended. See docs/schedules.md.
+-- One row per schedule. A worker fires it only if its declaration has the digest
+-- `definition`. `attempts` counts the emits that have begun and not ended, and
+-- seen_at is the time of the last one.
 CREATE TABLE IF NOT EXISTS ${schedules_table} (
     schedule_name TEXT NOT NULL PRIMARY KEY,
     definition    TEXT NOT NULL,
-    former        TEXT NOT NULL,
-    wanted        TEXT,
     timing        TEXT NOT NULL,
     event_type    TEXT NOT NULL,
     next_at       TEXT NOT NULL,
@@ -15,5 +12,6 @@ CREATE TABLE IF NOT EXISTS ${schedules_table} (
     paused_at     TEXT,
     former_name   TEXT,
     attempts      INTEGER NOT NULL DEFAULT 0,
-    last_error    TEXT
+    last_error    TEXT,
+    application   TEXT
 ) STRICT;

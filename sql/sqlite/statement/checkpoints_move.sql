@@ -2,9 +2,9 @@
 -- expects. It locks them in the order of the list. The caller checks that every
 -- row has moved, and runs checkpoints_verify next.
 -- ?1 the moves as JSON (engine/rows/checkpoint_moves.h)  ?2 source
--- ?3 new position, or NULL to only lock them
+-- ?3 new position
 UPDATE ${consumer_checkpoints_table}
-   SET position = coalesce(?3, position)
+   SET position = ?3
  WHERE (consumer_id, source_name, partition_no) IN (
        SELECT k.consumer_id, k.source_name, k.partition_no
          FROM @moves(?1) AS m

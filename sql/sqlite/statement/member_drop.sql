@@ -2,7 +2,4 @@
 -- ?1 instance  ?2 consumers' types  ?3 their names
 DELETE FROM ${partition_members_table}
  WHERE instance_id = ?1
-   AND (consumer_type, consumer_name) NOT IN (
-        SELECT t.value, c.value
-          FROM json_each(?2) AS t
-          JOIN json_each(?3) AS c ON c.key = t.key)
+   AND (consumer_type, consumer_name) NOT IN (SELECT a, b FROM @pairs(?2, ?3))

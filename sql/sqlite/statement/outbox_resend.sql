@@ -6,8 +6,5 @@ UPDATE ${outbox_table}
    SET status = 'pending', attempts = 0, available_at = ?3,
        published_at = NULL, processing_at = NULL, last_error = NULL,
        claim_token = NULL, claim_expires_at = NULL
- WHERE (event_id, outbox_route) IN
-       (SELECT ids.value, routes.value
-          FROM json_each(?2) AS ids
-          JOIN json_each(?1) AS routes ON routes.key = ids.key)
+ WHERE (event_id, outbox_route) IN (SELECT a, b FROM @pairs(?2, ?1))
    AND status IN ('published', 'parked')

@@ -4,9 +4,8 @@ WITH RECURSIVE numbers (n) AS (
     SELECT 0 UNION ALL SELECT n + 1 FROM numbers WHERE n + 1 < ?3
 )
 INSERT INTO ${partition_ownership_table} (consumer_type, consumer_name, partition_no)
-SELECT t.value, c.value, numbers.n
-  FROM json_each(?1) AS t
-  JOIN json_each(?2) AS c ON c.key = t.key
+SELECT c.a, c.b, numbers.n
+  FROM @pairs(?1, ?2) AS c
  CROSS JOIN numbers
  WHERE true
     ON CONFLICT DO NOTHING

@@ -1,11 +1,9 @@
 -- Gives locked leases to an instance. Their generations rise, which fences
 -- the previous holders.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
--- The lists are matched by array index, because a join on their unindexed keys
--- would scan them repeatedly.
 UPDATE ${partition_ownership_table} AS o
    SET instance_id = ?1, generation = o.generation + 1
-  FROM json_each(?2) AS t
- WHERE o.consumer_type = t.value
-   AND o.consumer_name = json_extract(?3, '$[' || t.key || ']')
-   AND o.partition_no = json_extract(?4, '$[' || t.key || ']')
+  FROM @quadruples(?2, ?3, ?4, NULL) AS t
+ WHERE o.consumer_type = t.a
+   AND o.consumer_name = t.b
+   AND o.partition_no = t.c

@@ -9,5 +9,5 @@ SELECT 'a foreign key of table ' || t.name
 UNION
 SELECT 'index ' || i.name || ' on the removed column ' || c.name
   FROM pragma_index_list(?1) AS i, pragma_index_info(i.name) AS c
- WHERE lower(c.name) NOT IN (SELECT lower(name) FROM pragma_table_info(?2))
+ WHERE lower(c.name) NOT IN (SELECT lower(name) FROM pragma_table_xinfo(?2))
    AND NOT @field_index(i.name, c.name)

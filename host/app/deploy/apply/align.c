@@ -75,7 +75,7 @@ enum status align_for_types(const struct type_change *change, struct diag *diag)
             status = progress_find(&s, former->types, former->ntypes, p, at,
                                    s.mark.mark, &first, diag);
             if (status == STATUS_OK && first - 1 > at && first > 1)
-                status = checkpoint_advance(app->db, former->owner.consumer_id,
+                status = checkpoint_advance(app->db, former->consumer_id,
                                             s.d->source, &p, 1, first - 1,
                                             diag);
             if (status == STATUS_OK)
@@ -100,8 +100,8 @@ static enum status close_gap(const struct key_change *change,
     for (int p = 0; p < checkpoints->partitions; p++)
         if (checkpoints->position[p] < highest)
             lagging[count++] = p;
-    status = checkpoint_advance(app->db, change->former->owner.consumer_id,
-                                source, lagging, count, highest, diag);
+    status = checkpoint_advance(app->db, change->former->consumer_id, source,
+                                lagging, count, highest, diag);
     if (status == STATUS_OK)
         status = db_flush(app->db, NULL, diag);
     mem_free(lagging);
@@ -129,7 +129,7 @@ enum status align_for_accept(struct application *app,
     status = totals_check(app, d, row, &change, diag);
     if (status != STATUS_OK || !change.part[FINGERPRINT_KEY])
         return status;
-    memcpy(former.owner.consumer_id, row->id, sizeof(row->id));
+    memcpy(former.consumer_id, row->id, sizeof(row->id));
     return align_for_key(
-        &(struct key_change){app, app->script, d, &former, true}, diag);
+        &(struct key_change){app, NULL, app->script, d, &former, true}, diag);
 }

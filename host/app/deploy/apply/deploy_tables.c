@@ -2,6 +2,7 @@
 
 #include "app/deploy/apply/closing_prepare.h"
 #include "app/deploy/apply/contracts_store.h"
+#include "app/deploy/apply/projection_switch.h"
 #include "app/deploy/facts/table_change.h"
 #include "app/feature.h"
 #include "app/rebuild/old_rows.h"
@@ -14,11 +15,29 @@
 #include "store/schema/statistics.h"
 #include "store/topic/read_model_topic.h"
 
+/* Whether the live table belongs to another version. Without a plan, a later
+ * deployment decides that. */
+static enum status read_defers(const struct deploy_tables *t,
+                               const struct declaration *d, bool *defers,
+                               struct diag *diag)
+{
+    struct shadow s = shadow_step_of(t->app, d->name);
+    const enum status status = shadow_step_read(&s, diag);
+
+    *defers = s.phase == SHADOW_SWITCHING || side_by_side_defers(&s, d) ||
+              (t->plan != NULL ? projection_switch_way(t->plan, d->name) !=
+                                     SIDE_BY_SIDE_NONE
+                               : side_by_side_may_start(&s, d));
+    shadow_free(&s);
+    return status;
+}
+
 static enum status inspect_projection(const struct deploy_tables *t,
                                       const struct declaration *d,
                                       struct old_rows *found, bool *creates,
                                       struct diag *diag)
 {
+    bool defers;
     enum status status;
 
     /* This is a replacement worker; a later deployment may have changed the
@@ -26,7 +45,10 @@ static enum status inspect_projection(const struct deploy_tables *t,
     if (t->previous == t->script)
         return STATUS_OK;
     status = old_rows_check(t->app, t->script, d, found, diag);
-    return status == STATUS_OK && !found->renamed && !t->exist
+    if (status != STATUS_OK || found->renamed || t->exist)
+        return status;
+    status = read_defers(t, d, &defers, diag);
+    return status == STATUS_OK && !defers
                ? table_change_inspect(t->app, t->previous, d, creates, diag)
                : status;
 }
@@ -50,7 +72,10 @@ static bool may_defer_renames(const struct plan *plan)
         return false;
     list = script_declarations(plan->script, &count);
     for (const struct declaration *d = list; d < list + count; d++)
-        for (size_t i = 0; d->side_by_side && i < d->nsources; i++) {
+        for (size_t i = 0;
+             projection_switch_way(plan, d->name) != SIDE_BY_SIDE_NONE &&
+             i < d->nsources;
+             i++) {
             const char *read = read_model_topic_projection(d->sources[i]);
 
             if (read != NULL && plan_has(plan, CHANGE_RENAMED, read))
@@ -159,6 +184,23 @@ static enum status prepare_features(struct application *app,
                                : status;
 }
 
+/* A new projection may use the name of a table that was just renamed. */
+static enum status prepare_heirs(const struct deploy_tables *t,
+                                 const struct declaration *list, size_t count,
+                                 struct diag *diag)
+{
+    struct deploy_tables again = {.app = t->app, .script = t->script};
+    enum status status = STATUS_OK;
+
+    if (t->plan == NULL || t->exist || !plan_has(t->plan, CHANGE_RENAMED, NULL))
+        return STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (list[i].kind == DECLARATION_PROJECTION &&
+            plan_has(t->plan, CHANGE_ADDED, list[i].name))
+            status = prepare_declared(&again, 0, &list[i], 1, diag);
+    return status;
+}
+
 enum status deploy_tables_create(struct deploy_tables *t, struct diag *diag)
 {
     size_t count;
@@ -166,6 +208,8 @@ enum status deploy_tables_create(struct deploy_tables *t, struct diag *diag)
     enum status status = prepare_declared(
         t, script_event_types(t->script)->nlisteners, list, count, diag);
 
+    if (status == STATUS_OK)
+        status = prepare_heirs(t, list, count, diag);
     return status == STATUS_OK && !t->exist
                ? prepare_features(t->app, t->script, diag)
                : status;

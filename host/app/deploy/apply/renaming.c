@@ -11,10 +11,6 @@
  * continues at 501. A host of the former scripts loses its leases, and finds
  * the successor. Without that record, it would register `mail` as a new
  * consumer, and both would send each mail.
- *
- * hold() registers a new consumer as halted if it takes event types from
- * another, so that it cannot start before handover_apply.c has chosen its
- * position.
  */
 #include "app/deploy/apply/renaming.h"
 
@@ -35,11 +31,8 @@ static enum status run(const struct consumer_rename *r,
                                                     text_of(r->d->name),
                                                     statement)
                                    : db_sql_of(app->db, statement);
-    const bool single = statement == SQL_OWNER_DELETE ||
-                        statement == SQL_UNSUBSCRIBE_CONSUMER;
 
-    return db_execute(app->db, DB_BIND_N(sql, params, single ? 1 : 2), NULL,
-                      diag);
+    return db_execute(app->db, DB_BIND_N(sql, params, 2), NULL, diag);
 }
 
 /* The entries that describe the former name let the activation check its
@@ -72,13 +65,12 @@ static enum status move(struct consumer_rename *r, struct diag *diag)
         enum sql_statement statement;
         const char *first, *second;
     } steps[] = {
-        /* A consumer that was halted as a likely rename has done nothing. */
-        {r->own.exists, SQL_UNSUBSCRIBE_CHECKPOINTS, r->own.id, NULL},
-        {r->own.exists, SQL_OWNER_DELETE, r->own.id, NULL},
-        {r->own.exists, SQL_UNSUBSCRIBE_CONSUMER, r->own.id, NULL},
+
         {true, SQL_CONSUMER_RENAME, r->row.id, to},
         {true, SQL_UNSUBSCRIBE_LEASES, former.type, r->former},
         {true, SQL_UNSUBSCRIBE_LEASES, former.type, to},
+        {declaration_is_projection(r->d), SQL_RENAME_REPLAY_SKIPS, r->former,
+         to},
         {saga, SQL_RENAME_SAGA_INSTANCES, r->former, to},
         {saga, SQL_RENAME_SAGA_DEADLINES, r->former, to},
         {saga, SQL_RENAME_SAGA_STEPS, r->former, to},
@@ -95,31 +87,6 @@ static enum status move(struct consumer_rename *r, struct diag *diag)
         status = former_write(app->db, former_name_of(&former, &r->arena), to,
                               diag);
     return status == STATUS_OK ? move_manifest(r, diag) : status;
-}
-
-static enum status hold(struct consumer_rename *r, struct diag *diag)
-{
-    struct application *app = r->plan->app;
-    const struct consumer_name name = {declaration_consumer_type(r->d),
-                                       r->d->name};
-    const int64_t now = clock_now(&app->clock);
-    enum status status = registry_subscribe(app->db, &name, r->d->source,
-                                            app->settings->partitions,
-                                            &app->ids, now, &r->own, diag);
-    const char *version = manifest_get(&r->plan->previous, name.name,
-                                       MANIFEST_VERSION);
-
-    /* The facts of an unsubscribed consumer with the same name would hide that
-     * this one is new. */
-    if (status == STATUS_OK && version != NULL &&
-        strcmp(version, r->d->version) == 0)
-        status = manifest_put(
-            &r->plan->state, &r->plan->previous,
-            &(struct state_row){name.name, MANIFEST_FACTS, "[]"}, diag);
-    return status == STATUS_OK
-               ? registry_set_state(app->db, &r->own, CONSUMER_HALTED,
-                                    HALT_DECLARATION_CHANGED, now, diag)
-               : status;
 }
 
 static enum status change(struct consumer_rename *r, struct diag *diag)
@@ -147,13 +114,7 @@ static enum status change(struct consumer_rename *r, struct diag *diag)
     if (status == STATUS_OK && r->successor != NULL)
         status = former_write(app->db, former_name_of(&name, &r->arena), NULL,
                               diag);
-    if (status != STATUS_OK || r->former != NULL)
-        return status == STATUS_OK ? move(r, diag) : status;
-    if (!r->own.exists && plan->occasion == PLAN_START &&
-        (plan_has(plan, CHANGE_LIKELY_RENAME, name.name) ||
-         plan_has(plan, CHANGE_MOVED, name.name)))
-        return hold(r, diag);
-    return STATUS_OK;
+    return status == STATUS_OK && r->former != NULL ? move(r, diag) : status;
 }
 
 enum status renaming_apply(const struct plan *plan, struct diag *diag)

@@ -6,8 +6,7 @@
 
 #include "app/deploy/plan/plan.h"
 
-/** Applies the plan's renames. A start also registers each new consumer that
- * takes a type as held, until handover_apply releases it. */
+/** Applies the plan's renames. */
 enum status renaming_apply(const struct plan *plan,
                            struct diag *diag) MUST_CHECK;
 

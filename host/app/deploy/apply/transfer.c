@@ -1,16 +1,14 @@
 /*
- * An event type moves from one consumer, the giver, to another, the taker. This
- * file adds rows for the events that the taker's checkpoints would lose or
- * repeat. It copies the giver's failed and waiting messages, and then scans the
- * positions on which the two can disagree. Each key of an event (a unit) is
+ * This file adds rows for the moved events that the taker's checkpoints would
+ * lose or repeat. It copies the giver's undelivered messages, and then scans
+ * the positions on which the two can disagree. Each key of an event (a unit) is
  * judged separately.
  *
  * Invariant: the taker gets each moved event that the giver has not applied,
- * and repeats none that it has. An event becomes a dead letter, for an operator
- * to decide, if a paused giver has not read it, or if only some of the giver's
- * partitions have passed it and its key there is unknown. If an earlier
- * deployment dropped the type, the taker normally gets no backlog (see
- * move.owed).
+ * and repeats none that it has. An event becomes a dead letter if a paused
+ * giver has not read it, or if only some of the giver's partitions have passed
+ * it and its key there is unknown. The unread events of an earlier range are
+ * left to engine/step/missed.c.
  *
  * Example: the taker continues after 50. The giver's partition 0 is at 30, and
  * its partition 1 at 70. Paid at 40 in partition 0 would be lost, so it becomes
@@ -20,6 +18,8 @@
  */
 #include "app/deploy/apply/transfer.h"
 
+#include "app/deploy/plan/stored_moves.h"
+#include "app/table_sources.h"
 #include "base/hash.h"
 #include "base/sizes.h"
 #include "engine/rows/skipped.h"
@@ -27,14 +27,19 @@
 #include "model/handler_unit.h"
 #include "store/topic/previous_messages.h"
 
+/* The way in which one consumer has divided the events into partitions. */
+struct side {
+    struct missed_edge edge;
+    struct script *script;
+    const struct declaration *d; /* has the edge's key function, or is NULL */
+};
+
 struct transfer {
     struct application *app;
-    struct script *script;
-    const struct taker *taker;
-    const struct handover *handover;
-    const char *consumer_id, *source;
-    struct checkpoints to;
-    struct skips skipped;   /* by the giver */
+    const struct move *move;
+    const char *source;
+    struct side from, to;
+    struct topic *topic;
     struct map undelivered; /* the positions that have an undelivered row */
     struct map copied;      /* the same for single keys; see name_of */
     struct event_page page;
@@ -50,14 +55,14 @@ struct transfer {
 struct units {
     struct arena *arena;
     const struct message *message;
-    const struct checkpoints *checkpoints;
+    const struct missed_edge *edge;
     struct undelivered_entry *list;
     size_t count, passed;
 };
 
 static bool is_passed(const struct units *u, int partition)
 {
-    return u->checkpoints->position[partition] >= u->message->position;
+    return u->edge->at.position[partition] >= u->message->position;
 }
 
 static void add_unit(struct units *u, struct text key, int partition)
@@ -76,61 +81,38 @@ static void add_key(void *arg, struct text key)
     struct units *u = arg;
 
     add_unit(u, arena_copy(u->arena, key),
-             hash_partition(key, u->checkpoints->partitions));
+             hash_partition(key, u->edge->at.partitions));
 }
 
-/* Without a result of the key function of `d`, each partition gets a unit. */
-static struct units units_of(struct transfer *x, bool own_key,
-                             const struct declaration *d,
-                             const struct checkpoints *checkpoints,
+/* Without a result of the key function, each partition gets a unit. */
+static struct units units_of(struct transfer *x, const struct side *side,
                              const struct message *m)
 {
-    const struct handler handler = script_handler(x->script);
-    struct units u = {
-        .arena = &x->batch, .message = m, .checkpoints = checkpoints};
+    const struct units none = {&x->batch, m, .edge = &side->edge};
+    struct units u = none;
     struct failure failure;
 
-    if (!own_key && !message_is_unplaced(m)) {
+    if (side->edge.key == MISSED_STREAM_KEY && !message_is_unplaced(m) &&
+        m->partition < side->edge.at.partitions) {
         char id[UUID_TEXT_LEN + 1];
 
         uuid_format(&m->id, id);
         add_unit(
             &u, m->key.data != NULL ? m->key : arena_copy(u.arena, text_of(id)),
             m->partition);
-    } else if (!own_key || d == NULL ||
-               handler_unit_keys(&handler, d, m, 1, add_key, &u, &failure) !=
-                   STATUS_OK) {
-        u = (struct units){
-            .arena = &x->batch, .message = m, .checkpoints = checkpoints};
-        for (int p = 0; p < checkpoints->partitions; p++)
-            add_unit(&u, TEXT_NONE, p);
+        return u;
     }
+    if (side->d != NULL && side->d->own_key) {
+        const struct handler handler = script_handler(side->script);
+
+        if (handler_unit_keys(&handler, side->d, m, 1, add_key, &u, &failure) ==
+            STATUS_OK)
+            return u;
+    }
+    u = none;
+    for (int p = 0; p < side->edge.at.partitions; p++)
+        add_unit(&u, TEXT_NONE, p);
     return u;
-}
-
-static struct units units_of_taker(struct transfer *x, const struct message *m)
-{
-    const struct declaration *d = x->handover->from.d;
-
-    return units_of(x, d->own_key, d, &x->to, m);
-}
-
-/* The giver's key function is known only if the taker has the same one. */
-static bool has_same_key(const struct transfer *x)
-{
-    const struct handover *h = x->handover;
-
-    return h->from.own_key && h->from.d->own_key &&
-           predecessor_has_same_key(&h->move->from->former, h->from.d,
-                                    script_is_strict(x->script));
-}
-
-static struct units units_of_giver(struct transfer *x, const struct message *m)
-{
-    const struct progress *from = &x->handover->from;
-
-    return units_of(x, from->own_key, has_same_key(x) ? from->d : NULL,
-                    &from->checkpoints, m);
 }
 
 static bool has_several_keys(const struct units *u)
@@ -146,6 +128,15 @@ static struct units unit_at(struct units u, size_t index)
     return u;
 }
 
+/* Returns the unit with the key, or else all. */
+static struct units unit_with(struct units u, struct text key)
+{
+    for (size_t i = 0; i < u.count; i++)
+        if (!u.list[i].unresolved && text_equal(u.list[i].key, key))
+            return unit_at(u, i);
+    return u;
+}
+
 /* Identifies a unit by its position and key. */
 static struct text name_of(const struct units *u)
 {
@@ -157,55 +148,51 @@ static struct text name_of(const struct units *u)
     return (struct text){name, sizeof(int64_t) + key.len};
 }
 
-/* Finds the earlier messages that the key function reads. */
+/* Finds the earlier messages that the key functions read. */
 static enum status link_earlier(struct transfer *x, struct message *m,
                                 struct diag *diag)
 {
-    struct topic *topic = topics_find(&x->app->topics, x->source);
+    const struct declaration *giver = x->from.d != NULL ? x->from.d : x->to.d;
     size_t linked;
 
-    if (topic != NULL && declaration_filter(x->handover->from.d).previous)
-        return previous_messages_link_page(topic, x->app->db, m, 1, &x->batch,
-                                           diag);
-    if (x->handover->from.d->first_field == NULL ||
+    if (declaration_filter(x->to.d).previous ||
+        declaration_filter(giver).previous)
+        return previous_messages_link_page(x->topic, x->app->db, m, 1,
+                                           &x->batch, diag);
+    if ((x->to.d->first_field == NULL && giver->first_field == NULL) ||
         strcmp(x->source, TOPIC_EVENT_STORE) != 0)
         return STATUS_OK;
-    return first_events_link(&x->page.firsts, topic, x->app->db, m, 1, &linked,
-                             diag);
+    return first_events_link(&x->page.firsts, x->topic, x->app->db, m, 1,
+                             &linked, diag);
 }
 
-/* A waiting message needs no row where the taker will still read it. */
-static void deliver(struct transfer *x, const struct units *u,
+static void deliver(struct transfer *x, const struct units *u, size_t index,
                     enum undelivered_status status,
                     const struct failure *failure, int failures)
 {
-    for (size_t i = 0; i < u->count; i++) {
-        struct undelivered_entry entry = u->list[i];
+    struct undelivered_entry entry = u->list[index];
 
-        if (status == UNDELIVERED_WAITING && !is_passed(u, entry.partition))
-            continue;
-        entry.status = status;
-        entry.failure = failure;
-        entry.failure_count = failures;
-        x->entries = arena_grow(&x->batch, x->entries, x->nentries,
-                                sizeof(*x->entries));
-        x->entries[x->nentries++] = entry;
-    }
+    entry.status = status;
+    entry.failure = failure;
+    entry.failure_count = failures;
+    x->entries = arena_grow(&x->batch, x->entries, x->nentries, sizeof(entry));
+    x->entries[x->nentries++] = entry;
 }
 
 static enum status flush(struct transfer *x, struct diag *diag)
 {
     struct application *app = x->app;
     const struct names *names = &app->settings->names;
+    const char *id = x->move->to->ranges.consumer_id;
     enum status status = STATUS_OK;
 
     if (x->nentries > 0)
-        status = undelivered_record(app->db, names, x->consumer_id, x->source,
-                                    x->entries, x->nentries, &app->ids,
+        status = undelivered_record(app->db, names, id, x->source, x->entries,
+                                    x->nentries, &app->ids,
                                     clock_now(&app->clock), &x->batch, diag);
     if (status == STATUS_OK && x->nskips > 0)
-        status = skips_record_all(app->db, names, x->consumer_id, x->source,
-                                  x->skips, x->nskips, &x->batch, diag);
+        status = skips_record_all(app->db, names, id, x->source, x->skips,
+                                  x->nskips, &x->batch, diag);
     if (status == STATUS_OK)
         status = db_flush(app->db, NULL, diag);
     x->entries = NULL;
@@ -220,41 +207,23 @@ static struct text key_of(const int64_t *position)
     return (struct text){(const char *)position, sizeof(*position)};
 }
 
-/* A move of "*" leaves out the types that either consumer keeps. */
-static bool is_moved(const struct taker *t, const struct handover *h,
-                     const struct message *m)
-{
-    struct move move = *h->move;
-
-    move.type = m->type;
-    return progress_covers(&h->from, h->move->type, m) &&
-           (text_equal(h->move->type, m->type) ||
-            aggregate_set_has(
-                moves_aggregates(t->moves, &move, h->from.d->source),
-                m->aggregate_type));
-}
-
-static bool gives_rows(const struct taker *t, const struct handover *h)
-{
-    return t->transfers && h->move->owed && h->move->from != t->party;
-}
+/* --- undelivered messages ------------------------------------------------- */
 
 /* Dead letters keep waiting for an operator. Other rows get new attempts. */
 static void deliver_row(struct transfer *x, const struct units *u,
                         const struct undelivered_recorded *row)
 {
+    const bool is_dead = row->status == UNDELIVERED_DEAD_LETTER ||
+                         row->status == UNDELIVERED_DEAD_LETTER_KEY;
     struct failure *failure = NULL;
 
-    if (row->status != UNDELIVERED_DEAD_LETTER &&
-        row->status != UNDELIVERED_DEAD_LETTER_KEY) {
-        deliver(x, u, UNDELIVERED_WAITING, NULL, 0);
-        return;
-    }
-    if (row->reason.data != NULL) {
+    if (is_dead && row->reason.data != NULL) {
         failure = arena_alloc(&x->batch, sizeof(*failure));
         failure_restore(failure, row->class, row->reason, row->trace);
     }
-    deliver(x, u, row->status, failure, row->failure_count);
+    for (size_t i = 0; i < u->count; i++)
+        deliver(x, u, i, is_dead ? row->status : UNDELIVERED_WAITING, failure,
+                is_dead ? row->failure_count : 0);
 }
 
 /* Copies a row that stands for only some of the keys. A row without a key
@@ -262,7 +231,8 @@ static void deliver_row(struct transfer *x, const struct units *u,
 static bool copy_keys(struct transfer *x, const struct units *all,
                       const struct undelivered_recorded *row)
 {
-    const bool by_partition = row->unresolved && has_same_key(x);
+    const bool by_partition = row->unresolved &&
+                              x->move->from->at.key == x->to.edge.key;
     bool found = by_partition, added;
 
     for (size_t i = 0; i < all->count; i++) {
@@ -295,15 +265,15 @@ static enum status copy_row(struct transfer *x,
 
     if (status != STATUS_OK)
         return status;
-    if (stored == NULL || !is_moved(x->taker, x->handover, stored))
+    if (stored == NULL || !event_set_has(x->move->events, stored))
         return flush(x, diag);
     message = *stored;
     status = link_earlier(x, &message, diag);
     if (status != STATUS_OK)
         return status;
-    units = units_of_taker(x, &message);
-    if (!x->handover->from.own_key || !has_several_keys(&units) ||
-        !copy_keys(x, &units, row))
+    units = units_of(x, &x->to, &message);
+    if (x->move->range.left.key == MISSED_STREAM_KEY ||
+        !has_several_keys(&units) || !copy_keys(x, &units, row))
         (void)map_put(&x->undelivered, key_of(&row->position), 0, &added);
     if (added)
         deliver_row(x, &units, row);
@@ -312,20 +282,20 @@ static enum status copy_row(struct transfer *x,
 
 static enum status copy_rows(struct transfer *x, struct diag *diag)
 {
-    struct application *app = x->app;
+    struct db *db = x->app->db;
     struct undelivered_recorded *rows;
     size_t count;
     bool added;
-    enum status status = undelivered_recorded(app->db, x->consumer_id,
-                                              x->source, 0, INT64_MAX,
-                                              &x->arena, &rows, &count, diag);
+    enum status status = undelivered_recorded(
+        db, x->move->to->ranges.consumer_id, x->source, 0, INT64_MAX, &x->arena,
+        &rows, &count, diag);
 
     /* Another giver may have handed the same event over. */
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         (void)map_put(&x->undelivered, key_of(&rows[i].position), 1, &added);
-    if (status != STATUS_OK || !gives_rows(x->taker, x->handover))
+    if (status != STATUS_OK || !moves_gives_rows(x->move))
         return status;
-    status = undelivered_recorded(app->db, x->handover->move->from->row.id,
+    status = undelivered_recorded(db, x->move->from->ranges.consumer_id,
                                   x->source, 0, INT64_MAX, &x->arena, &rows,
                                   &count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
@@ -334,51 +304,99 @@ static enum status copy_rows(struct transfer *x, struct diag *diag)
     return status;
 }
 
+enum status transfer_finish(struct application *app, const struct move *move,
+                            struct diag *diag)
+{
+    const struct missed_ranges *giver = &move->from->ranges;
+    struct arena arena = ARENA_EMPTY;
+    struct undelivered_recorded *rows;
+    size_t count = 0;
+    enum status status = STATUS_OK;
+
+    if (moves_gives_rows(move))
+        status = undelivered_recorded(app->db, giver->consumer_id,
+                                      giver->source, 0, INT64_MAX, giver->arena,
+                                      &rows, &count, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        const struct text id = text_of(rows[i].id);
+        const struct message *message = NULL;
+
+        status = undelivered_message(app->db, &app->settings->names, id, &arena,
+                                     &message, diag);
+        if (status == STATUS_OK && message != NULL &&
+            event_set_has(move->events, message))
+            status = undelivered_delete(app->db, &id, 1, diag);
+        if (status == STATUS_OK)
+            status = db_flush(app->db, NULL, diag);
+        arena_reset(&arena);
+    }
+    arena_free(&arena);
+    return status;
+}
+
+/* --- other events --------------------------------------------------------- */
+
+/* A backlog that an operator has stopped must not run by surprise. */
+static bool was_paused(const struct move *move)
+{
+    return move->range.is_new &&
+           move->from->party->row.state == CONSUMER_PAUSED;
+}
+
+static const struct failure *explain(struct transfer *x, bool unread)
+{
+    const struct consumer_name *giver = &x->move->from->party->name;
+    struct failure *failure = arena_alloc(&x->batch, sizeof(*failure));
+
+    failure_set(failure, true, MISSED_CLASS,
+                "the handler has moved from %s '%s', which %s", giver->type,
+                giver->name,
+                unread
+                    ? "was paused before this event; retry or delete the event"
+                    : "may have applied this event; check its effect before a "
+                      "retry");
+    x->dead_letters++;
+    return failure;
+}
+
 /* Hands over the units `to`: one key, or with TEXT_NONE the whole message. */
 static void transfer_units(struct transfer *x, struct units from,
                            struct units to, struct text key)
 {
-    const struct party *giver = x->handover->move->from;
-    const struct message *m = to.message;
-    /* The giver's skip of one key says nothing about its other keys. */
-    const bool some_skipped = key.data != NULL && has_same_key(x)
-                                  ? skips_hold(&x->skipped, m->position, key)
-                                  : skips_hold_any(&x->skipped, m->position);
-    const bool unread = from.passed == 0 && !some_skipped;
-    struct failure *failure;
+    const bool is_new = x->move->range.is_new;
+    const struct failure *failure = NULL;
 
-    if (from.passed == from.count || (some_skipped && from.count == 1) ||
-        skips_hold(&x->skipped, m->position, TEXT_NONE)) {
+    if (from.passed == from.count) {
         if (to.passed == to.count)
             return;
         x->skips = arena_grow(&x->batch, x->skips, x->nskips,
                               sizeof(*x->skips));
         x->skips[x->nskips++] = (struct skip){.partition = to.list->partition,
-                                              .position = m->position,
+                                              .position = to.message->position,
                                               .key = key,
                                               .every_key = key.data == NULL};
-    } else if (unread && giver->row.state != CONSUMER_PAUSED) {
-        deliver(x, &to, UNDELIVERED_WAITING, NULL, 0);
-    } else {
-        failure = arena_alloc(&x->batch, sizeof(*failure));
-        failure_set(
-            failure, true, "unknown",
-            "the handler has moved from %s '%s', which %s", giver->name.type,
-            giver->name.name,
-            unread ? "was paused before this event; retry or delete the event"
-                   : "may have applied this event; check its effect before a "
-                     "retry");
-        deliver(x, &to, UNDELIVERED_DEAD_LETTER, failure, 0);
-        x->dead_letters += to.count > 0;
+        return;
+    }
+    for (size_t i = 0; i < to.count; i++) {
+        const bool passed = is_passed(&to, to.list[i].partition);
+
+        if (passed && !is_new)
+            continue;
+        if (failure == NULL && (from.passed > 0 || was_paused(x->move)))
+            failure = explain(x, from.passed == 0);
+        if (failure != NULL)
+            deliver(x, &to, i, UNDELIVERED_DEAD_LETTER, failure, 0);
+        else if (passed)
+            deliver(x, &to, i, UNDELIVERED_WAITING, NULL, 0);
     }
 }
 
 static void transfer_event(struct transfer *x, const struct message *m)
 {
-    const struct units from = units_of_giver(x, m), to = units_of_taker(x, m);
-    const bool paired = has_same_key(x) && from.count == to.count;
+    const struct units from = units_of(x, &x->from, m),
+                       to = units_of(x, &x->to, m);
 
-    if (!x->handover->from.own_key || !has_several_keys(&to)) {
+    if (!has_several_keys(&to)) {
         transfer_units(x, from, to, TEXT_NONE);
         return;
     }
@@ -386,49 +404,48 @@ static void transfer_event(struct transfer *x, const struct message *m)
         const struct units one = unit_at(to, i);
 
         if (map_get(&x->copied, name_of(&one)) == MAP_ABSENT)
-            transfer_units(x, paired ? unit_at(from, i) : from, one,
+            transfer_units(x, unit_with(from, one.list->key), one,
                            one.list->key);
     }
 }
 
-/* The positions about which the two consumers can disagree. */
-static struct event_range range_of(const struct transfer *x)
+/* Finds the positions about which the two consumers can disagree. */
+static enum status find_range(const struct transfer *x,
+                              struct event_range *range, struct diag *diag)
 {
-    const struct handover *h = x->handover;
-    struct event_range range = {
-        checkpoints_lowest(&x->to), checkpoints_highest(&h->from.checkpoints),
-        SIZE(SEARCH_PAGE_MESSAGES), SIZE(LAG_SEARCH_BYTES)};
+    const struct checkpoints *from = &x->from.edge.at, *to = &x->to.edge.at;
+    struct progress s = {.mark.end = 0};
+    enum status status = STATUS_OK;
 
-    if (!h->move->owed)
-        return range;
-    if (checkpoints_lowest(&h->from.checkpoints) < range.after)
-        range.after = checkpoints_lowest(&h->from.checkpoints);
-    if (checkpoints_highest(&x->to) > range.upto)
-        range.upto = checkpoints_highest(&x->to);
-    if (x->skipped.entries.count > 0 ||
-        h->move->from->row.state == CONSUMER_PAUSED)
-        range.upto = h->from.mark.end > range.upto ? h->from.mark.end
-                                                   : range.upto;
-    return range;
+    *range = (struct event_range){
+        checkpoints_lowest(to), checkpoints_highest(from),
+        SIZE(SEARCH_PAGE_MESSAGES), SIZE(LAG_SEARCH_BYTES)};
+    if (!x->move->range.is_new)
+        return STATUS_OK;
+    if (checkpoints_lowest(from) < range->after)
+        range->after = checkpoints_lowest(from);
+    if (checkpoints_highest(to) > range->upto)
+        range->upto = checkpoints_highest(to);
+    if (was_paused(x->move))
+        status = stored_moves_progress(x->app, x->move->to, &s, diag);
+    if (s.mark.end > range->upto)
+        range->upto = s.mark.end;
+    return status;
 }
 
 static enum status scan(struct transfer *x, struct diag *diag)
 {
-    const struct handover *h = x->handover;
-    const struct event_filter filter = progress_filter(&h->from, &h->move->type,
-                                                       1);
-    struct topic *topic = topics_find(&x->app->topics, x->source);
-    struct event_range range = range_of(x);
-    enum status status = STATUS_OK;
+    const struct event_filter filter = event_set_filter(x->move->events);
+    struct event_range range;
+    enum status status = find_range(x, &range, diag);
 
-    /* Without the topic, lag was an obstacle. */
-    while (status == STATUS_OK && topic != NULL && range.after < range.upto) {
-        status = event_page_read(topic, x->app->db, &filter, &range, &x->page,
-                                 diag);
+    while (status == STATUS_OK && range.after < range.upto) {
+        status = event_page_read(x->topic, x->app->db, &filter, &range,
+                                 &x->page, diag);
         for (size_t i = 0; status == STATUS_OK && i < x->page.count; i++) {
             struct message *m = &x->page.messages[i];
 
-            if (!is_moved(x->taker, h, m) ||
+            if (!event_set_has(x->move->events, m) ||
                 map_get(&x->undelivered, key_of(&m->position)) != MAP_ABSENT)
                 continue;
             status = link_earlier(x, m, diag);
@@ -442,77 +459,69 @@ static enum status scan(struct transfer *x, struct diag *diag)
     return status;
 }
 
-enum status transfer_events(struct script *script, const struct taker *t,
-                            const struct handover *h, const char *consumer_id,
-                            struct diag *diag)
+/* The giver's key function may be the taker's, or in the current release. */
+static struct side side_of_giver(const struct transfer *x,
+                                 struct script *previous)
 {
-    struct application *app = h->from.app;
-    struct transfer x = {
-        .app = app,
-        .script = script,
-        .taker = t,
-        .handover = h,
-        .consumer_id = consumer_id,
-        .source = h->from.d->source,
-        .to = {app->settings->partitions, t->targets[h->source]}};
-    /* An earlier transfer may have left skips in the giver's lag. */
-    enum status status = skips_read(app->db, h->move->from->row.id, x.source,
-                                    checkpoints_lowest(&h->from.checkpoints),
-                                    INT64_MAX, &x.skipped, diag);
+    const struct missed_edge edge = x->move->edge;
+    size_t count = 0;
+    const struct declaration *list = previous != NULL
+                                         ? script_declarations(previous, &count)
+                                         : NULL;
 
-    if (status == STATUS_OK && (t->transfers || x.skipped.entries.count > 0)) {
-        status = copy_rows(&x, diag);
-        if (status == STATUS_OK)
-            status = scan(&x, diag);
-    }
+    if (edge.key == x->to.edge.key)
+        return (struct side){edge, x->to.script, x->to.d};
+    for (size_t i = 0; i < count; i++)
+        for (size_t s = 0; s < list[i].nsources; s++)
+            if (strcmp(list[i].name, x->move->from->party->name.name) == 0 &&
+                strcmp(list[i].sources[s], x->source) == 0 &&
+                stored_moves_key(&list[i]) == edge.key)
+                return (struct side){edge, previous,
+                                     declaration_source(&list[i], s)};
+    return (struct side){.edge = edge};
+}
+
+static enum status run(void *arg, struct diag *diag)
+{
+    struct transfer *x = arg;
+    enum status status;
+
+    x->topic = topics_find(&x->app->topics, x->source);
+    if (x->topic == NULL)
+        return diag_set(diag, STATUS_REFUSED,
+                        "the topic '%s' cannot be read for a handover",
+                        x->source);
+    status = copy_rows(x, diag);
+    return status == STATUS_OK ? scan(x, diag) : status;
+}
+
+enum status transfer_events(const struct deployment *deployment,
+                            const struct move *move, struct diag *diag)
+{
+    struct application *app = deployment->app;
+    struct transfer x = {.app = app,
+                         .move = move,
+                         .source = move->to->ranges.source,
+                         .to = {move->to->at, deployment->script,
+                                stored_moves_source(move->to)}};
+    enum status status;
+
+    x.from = side_of_giver(&x, deployment->previous);
+    /* The current release may lack the source. */
+    status = topics_find(&app->topics, x.source) != NULL
+                 ? run(&x, diag)
+                 : table_sources_preview(app, deployment->script, run, &x,
+                                         diag);
     if (status == STATUS_OK && x.dead_letters > 0)
         log_write(&app->log, LOG_WARN,
-                  &(struct log_about){.consumer = t->party->d->name},
+                  &(struct log_about){.consumer = x.to.d->name},
                   "the handover from '%s' leaves %lld dead letters; `moontide "
                   "dead-letters` shows the reasons",
-                  h->move->from->name.name, (long long)x.dead_letters);
+                  move->from->party->name.name, (long long)x.dead_letters);
     event_page_free(&x.page);
     map_free(&x.copied);
     map_free(&x.undelivered);
-    skips_free(&x.skipped);
     arena_free(&x.batch);
     arena_free(&x.arena);
-    return status;
-}
-
-static enum status delete_rows(const struct taker *t, const struct handover *h,
-                               struct diag *diag)
-{
-    struct application *app = h->from.app;
-    struct arena arena = ARENA_EMPTY;
-    struct undelivered_recorded *rows;
-    size_t count;
-    enum status status = undelivered_recorded(
-        app->db, h->move->from->row.id, h->from.d->source, 0, INT64_MAX,
-        t->moves->arena, &rows, &count, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        const struct text id = text_of(rows[i].id);
-        const struct message *message = NULL;
-
-        status = undelivered_message(app->db, &app->settings->names, id, &arena,
-                                     &message, diag);
-        if (status == STATUS_OK && message != NULL && is_moved(t, h, message))
-            status = undelivered_delete(app->db, &id, 1, diag);
-        if (status == STATUS_OK)
-            status = db_flush(app->db, NULL, diag);
-        arena_reset(&arena);
-    }
-    arena_free(&arena);
-    return status;
-}
-
-enum status transfer_finish(const struct taker *t, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < t->count; i++)
-        if (gives_rows(t, &t->handovers[i]))
-            status = delete_rows(t, &t->handovers[i], diag);
     return status;
 }

@@ -1,20 +1,21 @@
 /*
- * Transfer -- hands single events over where no checkpoint fits both consumers.
+ * Transfer -- hands single events over where the checkpoints of a giver and a
+ * taker differ.
  */
 #ifndef HOST_APP_DEPLOY_APPLY_TRANSFER_H
 #define HOST_APP_DEPLOY_APPLY_TRANSFER_H
 
-#include "app/deploy/plan/handover.h"
+#include "app/deploy/apply/deployment.h"
+#include "app/deploy/facts/moves.h"
 
-/** Call it under the locks of both consumers, once the taker is registered as
- * `consumer_id`. It also copies the giver's undelivered messages. */
-enum status transfer_events(struct script *script, const struct taker *taker,
-                            const struct handover *handover,
-                            const char *consumer_id,
+/** Call it under the locks of both consumers, once the taker has its final
+ * checkpoints. It also copies the giver's undelivered messages. */
+enum status transfer_events(const struct deployment *deployment,
+                            const struct move *move,
                             struct diag *diag) MUST_CHECK;
 
 /** Deletes the undelivered messages that were copied to the taker. */
-enum status transfer_finish(const struct taker *taker,
+enum status transfer_finish(struct application *app, const struct move *move,
                             struct diag *diag) MUST_CHECK;
 
 #endif

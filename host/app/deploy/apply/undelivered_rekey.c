@@ -120,9 +120,9 @@ static enum status rekey_source(struct rekey *r, const struct declaration *d,
     struct arena arena = ARENA_EMPTY;
     struct undelivered_recorded *rows;
     size_t count;
-    enum status status = undelivered_recorded(
-        app->db, former->owner.consumer_id, d->source, 0, INT64_MAX, &arena,
-        &rows, &count, diag);
+    enum status status = undelivered_recorded(app->db, former->consumer_id,
+                                              d->source, 0, INT64_MAX, &arena,
+                                              &rows, &count, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const bool alone = (i == 0 ||
@@ -153,15 +153,15 @@ enum status undelivered_rekey_all(const struct key_change *change,
         .delivery = {.name = {declaration_consumer_type(d), d->name},
                      .keyed = former->known ? former->own_key : d->own_key,
                      .other_keys = true}};
-    enum status status = delivery_name_read(
-        state->db, &r.delivery.name, former->owner.consumer_id, &name, diag);
+    enum status status = delivery_name_read(state->db, &r.delivery.name,
+                                            former->consumer_id, &name, diag);
 
     if (name.len > 0)
         r.delivery.name.name = name.data;
     if (status == STATUS_OK)
         status = installation_read(&r.installation, state, diag);
     if (status == STATUS_OK && d->kind == DECLARATION_LISTENER)
-        status = delivery_name_load_keyed(state, former->owner.consumer_id,
+        status = delivery_name_load_keyed(state, former->consumer_id,
                                           &r.delivery.keyed, diag);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = rekey_source(&r, declaration_source(d, i), diag);

@@ -2,7 +2,7 @@
 
 #include "app/application_steps.h"
 #include "app/deploy/plan/plan_migration.h"
-#include "app/running_hosts.h"
+#include "store/migration/old_hosts.h"
 #include "store/schema/roles.h"
 
 /* The plan could not check the tables that the migration has just created. */
@@ -20,7 +20,7 @@ struct migration_options upgrade_options(struct application *app)
 {
     struct migration_options options = {
         .schema = application_schema(app->settings),
-        .host_timeout_us = running_hosts_timeout(app),
+        .host_timeout_us = old_hosts_timeout(app->settings->lease_duration_us),
         .check = check_rights,
         .arg = app,
     };
@@ -54,7 +54,8 @@ enum status upgrade_check(struct application *app, struct diag *diag)
                         .occasion = PLAN_START,
                         .role = ROLE_HOST,
                         .skips_sources = true};
-    enum status status = plan_migration_make(&plan, diag);
+    enum status status = app->script != NULL ? plan_migration_make(&plan, diag)
+                                             : STATUS_OK;
 
     if (status == STATUS_OK)
         status = plan_refusal(&plan, diag);

@@ -17,6 +17,9 @@ bool added_sources_explain(const struct type_change *change,
 {
     const struct declaration *d = change->declaration;
     const char **kept = arena_alloc(change->arena, d->nsources * sizeof(*kept));
+    struct text *added = arena_alloc(change->arena,
+                                     d->nsources * sizeof(*added));
+    size_t nadded = 0;
     struct declaration was = *d;
 
     was.sources = kept;
@@ -25,12 +28,15 @@ bool added_sources_explain(const struct type_change *change,
         if (topic_table_source(d->sources[i]) == NULL ||
             was_read(change->former, d->sources[i]))
             kept[was.nsources++] = d->sources[i];
+        else
+            added[nadded++] = text_of(d->sources[i]);
     if (was.nsources == 0 || was.nsources == d->nsources ||
         !fingerprint_is_stored(&row->fingerprint) ||
         row->state == CONSUMER_REBUILDING)
         return false;
     was.source = kept[0];
     fingerprint_compute_sources(&was);
+    type_change_undo_code(change, added, nadded, &was);
     *before = was.fingerprint;
     return fingerprint_compare(&row->fingerprint, before).verdict !=
            FINGERPRINT_CHANGED;

@@ -2,7 +2,7 @@
  * A message's key selects its partition, and each partition has its own
  * checkpoint. Only the messages in the gap between the lowest and the highest
  * checkpoint are at risk, so both key functions are run on those. If the former
- * function is unavailable, as at a start, any message there refuses the change.
+ * function is unavailable, any message there refuses the change.
  *
  * Invariant: under the new keys, each applied message is still at or below its
  * partition's checkpoint, and each unapplied message is still above it.
@@ -31,7 +31,7 @@
 struct gap {
     const struct key_change *change;
     const char *source;
-    const struct declaration *prior; /* has the owner's key function, or NULL */
+    const struct declaration *prior; /* has the former key function, or NULL */
     struct checkpoints checkpoints;
     int64_t lowest, highest;
     bool paused;
@@ -71,14 +71,16 @@ static bool find_keys(const struct gap *gap, struct script *script,
                       const struct declaration *d, const struct message *m,
                       struct keys *keys)
 {
-    const struct handler handler = script_handler(script);
     struct failure failure;
 
     *keys = (struct keys){.checkpoints = &gap->checkpoints,
                           .position = m->position};
-    if (d->own_key)
+    if (d->own_key) {
+        const struct handler handler = script_handler(script);
+
         return handler_unit_keys(&handler, d, m, 1, add_key, keys, &failure) ==
                STATUS_OK;
+    }
     if (m->key.data != NULL)
         add_key(keys, m->key);
     else
@@ -98,7 +100,7 @@ static void inspect(struct gap *gap, const struct message *m)
         gap->pending = gap->moves = true;
         return;
     }
-    if (!find_keys(gap, change->app->script, gap->prior, m, &was))
+    if (!find_keys(gap, change->previous, gap->prior, m, &was))
         gap->pending = true;
     else if (!find_keys(gap, change->script, change->declaration, m, &now))
         gap->moves = true;
@@ -172,13 +174,10 @@ static enum status refuse(const struct gap *gap, struct diag *diag)
         return diag_append(diag, "run `moontide rebuild %s`", d->name);
     if (gap->paused)
         diag_append(diag, "run `moontide resume %s`, and then ", d->name);
-    if (indirect && gap->prior == NULL)
-        return diag_append(
-            diag, "run `moontide run --until-idle` with the previous scripts");
     return diag_append(
         diag,
-        "reload a running host when the %s has no lag, or stop all hosts and "
-        "first run `moontide run --until-idle` with the previous scripts",
+        "deploy again when the %s has no lag; if no host runs, `moontide run "
+        "--until-idle` catches up with the current release, and then deploys",
         declaration_kind_word(d->kind));
 }
 
@@ -187,7 +186,7 @@ static enum status read_gap(struct gap *gap, bool locks, struct diag *diag)
     struct application *app = gap->change->app;
     struct checkpoint_lock lock;
     enum status status = (locks ? checkpoint_lock : checkpoint_read)(
-        app->db, gap->change->former->owner.consumer_id, gap->source,
+        app->db, gap->change->former->consumer_id, gap->source,
         &gap->checkpoints, &lock, diag);
 
     /* A new source has no checkpoints yet. */
@@ -207,25 +206,31 @@ static bool continues(const struct declaration *d, const char *name)
     return strcmp(d->name, name) == 0;
 }
 
-static const struct declaration *find_prior(const struct key_change *change)
+/* A release that was loaded without its libraries has other digests, and the
+ * rows of a halted projection can have older keys. */
+static bool gave_the_keys(const struct predecessor *p,
+                          const struct declaration *d)
 {
-    size_t count;
-    const struct declaration *list = script_declarations(change->app->script,
-                                                         &count);
+    return predecessor_keeps_key_text(p, d) &&
+           !predecessor_has_other_key(p, d) &&
+           (p->stored_key[0] == '\0' ||
+            strcmp(p->stored_key, d->fingerprint.part[FINGERPRINT_KEY]) == 0);
+}
+
+const struct declaration *key_change_prior(const struct key_change *change)
+{
+    size_t count = 0;
+    const struct declaration *list = change->previous != NULL
+                                         ? script_declarations(change->previous,
+                                                               &count)
+                                         : NULL;
 
     for (size_t i = 0; i < count; i++)
         if (list[i].kind == change->declaration->kind &&
             continues(change->declaration, list[i].name) &&
-            predecessor_has_same_key(change->former, &list[i],
-                                     script_is_strict(change->app->script)))
+            gave_the_keys(change->former, &list[i]))
             return &list[i];
     return NULL;
-}
-
-bool key_change_is_indirect(const struct key_change *change)
-{
-    return predecessor_keeps_key_text(change->former, change->declaration) &&
-           find_prior(change) == NULL;
 }
 
 /* A predecessor without a key function used the messages' own keys, so the
@@ -294,8 +299,8 @@ static enum status compare(const struct gap *gap, int64_t after, bool *differs,
          i++) {
         struct keys was, now = {.joined = BUFFER_EMPTY};
 
-        *differs = find_keys(gap, app->script, gap->prior, &page.messages[i],
-                             &was) &&
+        *differs = find_keys(gap, change->previous, gap->prior,
+                             &page.messages[i], &was) &&
                    find_keys(gap, change->script, change->declaration,
                              &page.messages[i], &now) &&
                    !text_equal(buffer_text(&was.joined),
@@ -307,15 +312,14 @@ static enum status compare(const struct gap *gap, int64_t after, bool *differs,
     return status;
 }
 
-/* No digest covers an installed library or an external file. Only the keys
- * reveal such a change, so both versions are run on the latest and on the
- * unfinished messages. */
-static enum status try_prior(const struct key_change *change,
-                             const struct declaration *prior, bool *differs,
-                             struct diag *diag)
+enum status key_change_sample(const struct key_change *change,
+                              const struct declaration *prior, bool *differs,
+                              struct diag *diag)
 {
     const struct declaration *d = change->declaration;
     enum status status = STATUS_OK;
+
+    *differs = false;
 
     for (size_t i = 0; status == STATUS_OK && !*differs && i < d->nsources;
          i++) {
@@ -332,8 +336,8 @@ static enum status try_prior(const struct key_change *change,
             status = compare(&gap, gap.lowest, differs, diag);
         checkpoints_free(&gap.checkpoints);
     }
-    /* Another program's database may be down, which must not prevent a reload.
-     */
+    /* Another program's database may be down, which must not prevent a
+     * deployment. */
     return status == STATUS_BUSY || status == STATUS_UNAVAILABLE ? STATUS_OK
                                                                  : status;
 }
@@ -367,7 +371,7 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
 {
     const struct declaration *d = change->declaration;
     const struct predecessor *former = change->former;
-    const struct declaration *prior = find_prior(change);
+    const struct declaration *prior = key_change_prior(change);
     const bool other = predecessor_has_other_key(former, d);
     bool keeps = true;
     enum status status = STATUS_OK;
@@ -375,8 +379,8 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
     *applies = false;
     if (declaration_is_projection(d) && (change->accept || other))
         status = keeps_rows(change, &keeps, applies, diag);
-    if (status != STATUS_OK || *applies || !owner_is_known(&former->owner) ||
-        owner_is(&former->owner, d->version))
+    if (status != STATUS_OK || *applies || former->version[0] == '\0' ||
+        predecessor_is(former, d))
         return status;
     if (!predecessor_keeps_key_text(former, d))
         *applies = !declaration_is_projection(d) &&
@@ -384,42 +388,36 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
                                              script_is_strict(change->script));
     else if (other)
         *applies = keeps;
-    else if (d->own_key && prior != NULL &&
-             strcmp(prior->version, d->version) != 0)
-        status = try_prior(change, prior, applies, diag);
+    else if (d->own_key &&
+             prior != NULL) /* no digest covers an external file */
+        status = key_change_sample(change, prior, applies, diag);
     return status;
 }
 
 enum status key_change_check(const struct key_change *change, struct diag *diag)
 {
-    return run(change, find_prior(change), NULL, diag);
-}
-
-enum status key_change_check_level(const struct key_change *change,
-                                   struct diag *diag)
-{
-    return run(change, NULL, NULL, diag);
+    return run(change, key_change_prior(change), NULL, diag);
 }
 
 enum status key_change_each_gap(const struct key_change *change,
                                 key_change_gap_fn on_gap, struct diag *diag)
 {
-    return run(change, find_prior(change), on_gap, diag);
+    return run(change, key_change_prior(change), on_gap, diag);
 }
 
 enum status key_change_check_undoing(const struct key_change *change,
                                      bool rekeys, struct diag *diag)
 {
     const struct declaration *d = change->declaration;
-    const struct declaration *prior = find_prior(change);
+    const struct declaration *prior = key_change_prior(change);
     struct application *app = change->app;
     bool retracted = false, applied = false;
     enum status status;
 
     if (d->kind != DECLARATION_SAGA || !d->applies_all ||
-        change->former->owner.consumer_id[0] == '\0')
+        change->former->consumer_id[0] == '\0')
         return STATUS_OK;
-    status = compaction_hold_exists(app->db, change->former->owner.consumer_id,
+    status = compaction_hold_exists(app->db, change->former->consumer_id,
                                     &retracted, diag);
     if (retracted && !rekeys && (prior == NULL || prior->applies_all))
         return status;
@@ -438,7 +436,7 @@ enum status key_change_check_undoing(const struct key_change *change,
     return diag_set(diag, STATUS_REFUSED,
                     "%s:%d: saga '%s' %s, so it could undo states that it "
                     "never added; declare it under a new name, or take the "
-                    "risk with `moontide reload --accept`",
+                    "risk with `moontide deploy --accept`",
                     d->file, d->line, d->name,
                     rekeys ? "handles " READ_MODEL_RETRACTED
                              " and has a new id function"

@@ -10,23 +10,28 @@
 #include "engine/rows/checkpoint.h"
 
 struct key_change {
-    /* If the application's running scripts have the owner's key function, that
-     * function determines which messages were applied. Otherwise every message
-     * counts as unsafe, unless the owner has no key function. */
     struct application *app;
+    /* Its key function determines which messages were applied. If it is NULL,
+     * every message counts as unsafe, unless the predecessor has no key
+     * function. */
+    struct script *previous;
     struct script *script; /* the scripts that are being deployed */
     const struct declaration *declaration; /* in `script` */
     const struct predecessor *former;
     bool accept; /* a changed projection keeps its read models */
 };
 
-/** Whether the function's text is unchanged, and the previous keys cannot be
- * computed. A refusal then stops only the consumer, so that a host can always
- * restart. */
-bool key_change_is_indirect(const struct key_change *change);
+/** The declaration of `previous` that gave the messages their keys, or NULL. */
+const struct declaration *key_change_prior(const struct key_change *change);
+
+/** In the caller's transaction: runs both key functions on the latest and on
+ * the unfinished messages. */
+enum status key_change_sample(const struct key_change *change,
+                              const struct declaration *prior, bool *differs,
+                              struct diag *diag) MUST_CHECK;
 
 /** In the caller's transaction: sets *applies if the declaration replaces the
- * owner's key function without a rebuild. */
+ * former key function without a rebuild. */
 enum status key_change_detect(const struct key_change *change, bool *applies,
                               struct diag *diag) MUST_CHECK;
 
@@ -34,10 +39,6 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
  * apply it twice. */
 enum status key_change_check(const struct key_change *change,
                              struct diag *diag) MUST_CHECK;
-
-/** Like key_change_check, but without the running scripts' key function. */
-enum status key_change_check_level(const struct key_change *change,
-                                   struct diag *diag) MUST_CHECK;
 
 typedef enum status (*key_change_gap_fn)(const struct key_change *change,
                                          const char *source,

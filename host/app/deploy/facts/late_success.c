@@ -14,32 +14,24 @@
 bool late_step_open(struct late_step *s, const struct manifest *manifest,
                     const struct state_row *entry)
 {
-    static const char *const marks[] = {SAGA_DECLARED_REQUIRED,
-                                        SAGA_DECLARED_REMOVABLE,
-                                        SAGA_DECLARED_SUSPENDED};
-    const struct declaration *d = s->saga;
-    const char *replies = NULL, *successes;
 
-    if (strcmp(entry->name, d->name) != 0)
-        return false;
-    for (size_t i = 0; replies == NULL && i < sizeof(marks) / sizeof(*marks);
-         i++) {
-        replies = saga_declared_replies(entry->value, marks[i]);
-        s->required = i == 0;
-    }
-    if (replies == NULL)
+    const struct declaration *d = s->saga;
+
+    s->required = saga_declared_replies(entry->value, SAGA_DECLARED_REQUIRED) !=
+                  NULL;
+    if (strcmp(entry->name, d->name) != 0 ||
+        (!s->required &&
+         saga_declared_replies(entry->value, SAGA_DECLARED_REMOVABLE) == NULL))
         return false;
     for (size_t i = 0; i < d->nsteps; i++)
         if (strcmp(saga_declared_key(d->steps[i].name, s->arena), entry->key) ==
             0)
             return false;
-    /* Version 0.6.0 has stored only one list of successes and failures. */
-    successes = manifest_get(manifest, d->name,
-                             manifest_successes_key(entry->key, s->arena));
     s->key = entry->key;
-    s->inherited = successes == NULL;
-    s->successes = manifest_list_read(successes != NULL ? successes : replies,
-                                      s->arena, &s->nsuccesses);
+    s->successes = manifest_list_read(
+        manifest_get(manifest, d->name,
+                     manifest_successes_key(entry->key, s->arena)),
+        s->arena, &s->nsuccesses);
     return s->nsuccesses > 0;
 }
 
@@ -166,7 +158,7 @@ static void report(const struct matching *m, struct late_command *c)
         return;
     c->found = true;
     c->raises = m->step->required && !c->raised &&
-                m->search->raises_after != LATE_RAISES_FUTURE &&
+
                 m->event->position > m->search->raises_after;
     buffer_printf(&text,
                   "step '" TEXT_FORMAT "' of saga '" TEXT_FORMAT
@@ -274,8 +266,7 @@ enum status late_step_search(struct late_step *s, struct late_search *search,
     if (status != STATUS_OK || m.status != STATUS_OK)
         return status != STATUS_OK ? status : m.status;
     end = high_water_mark_readable(s->app->db, &m.events.mark);
-    if (search->raises_after == LATE_RAISES_FUTURE)
-        search->raises_after = end;
+
     search->after = !needless && end - search->after > search->span
                         ? search->after + search->span
                         : end;

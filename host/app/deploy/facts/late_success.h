@@ -29,7 +29,7 @@ struct late_step {
     struct arena *arena;
     const char *key; /* see saga_declared_key */
     bool required;   /* it was compensated, or the pivot */
-    bool inherited;  /* only 0.6.0 or an earlier release has declared it */
+
     const struct text *successes;
     size_t nsuccesses;
     bool loaded; /* the following members are set */
@@ -49,8 +49,7 @@ void late_step_free(struct late_step *step);
 enum status late_step_load(struct late_step *step,
                            struct diag *diag) MUST_CHECK;
 
-#define LATE_RAISES_NONE   INT64_MAX
-#define LATE_RAISES_FUTURE INT64_C(-1)
+#define LATE_RAISES_NONE INT64_MAX
 
 /** The caller sets all members. */
 struct late_search {
@@ -60,8 +59,7 @@ struct late_search {
     /* Gets a sentence about each late success, with the remedy. */
     void (*report)(void *arg, const char *sentence);
     void *arg;
-    /* A success after this position raises a problem. The search replaces
-     * LATE_RAISES_FUTURE by the end of the source. */
+    /* A success after this position raises a problem. */
     int64_t raises_after;
 };
 

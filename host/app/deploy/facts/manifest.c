@@ -1,7 +1,6 @@
 #include "app/deploy/facts/manifest.h"
 
 #include "app/deploy/facts/formats.h"
-#include "app/deploy/facts/own_code.h"
 #include "app/deploy/facts/scope.h"
 #include "base/hash.h"
 #include "base/json.h"
@@ -90,18 +89,6 @@ static void add_sources(struct manifest *manifest, struct arena *arena,
         topics[i] = text_of(d->sources[i]);
     manifest_list_write(topics, d->nsources, &list);
     add(manifest, arena, d->name, MANIFEST_SOURCES, list.data);
-    buffer_free(&list);
-}
-
-static void add_key_core(struct manifest *manifest, struct arena *arena,
-                         const struct declaration *d)
-{
-    const struct text parts[] = {text_of(d->version), text_of(d->key_reach),
-                                 text_of(d->key_core)};
-    struct buffer list = BUFFER_EMPTY;
-
-    manifest_list_write(parts, sizeof(parts) / sizeof(*parts), &list);
-    add(manifest, arena, d->name, MANIFEST_KEY_CORE, list.data);
     buffer_free(&list);
 }
 
@@ -232,25 +219,22 @@ struct manifest manifest_describe(const struct script *script,
 
     for (const struct declaration *d = list; d < list + count; d++) {
         add(&manifest, arena, d->name, MANIFEST_VERSION, d->version);
+        add(&manifest, arena, d->name, MANIFEST_CONSUMER,
+            declaration_consumer_type(d));
         add(&manifest, arena, d->name, MANIFEST_KEY, d->key_reach);
-        if (d->own_version[0] != '\0')
-            add(&manifest, arena, d->name, OWN_CODE_KEY,
-                own_code_entry(d, arena));
-        if (d->own_key)
-            add_key_core(&manifest, arena, d);
         add_tables(&manifest, arena, d);
         add(&manifest, arena, d->name, MANIFEST_STRICT,
             script_is_strict(script) ? "true" : "false");
         if (declaration_is_projection(d)) {
             add(&manifest, arena, d->name, MANIFEST_INPUTS, d->state_reach);
+            buffer_clear(&names);
+            manifest_list_write(d->code, d->ncode, &names);
+            add(&manifest, arena, d->name, MANIFEST_CODE, names.data);
             add_types(&manifest, arena, d);
             add_sources(&manifest, arena, d);
             continue;
         }
-        add(&manifest, arena, d->name, MANIFEST_SCRIPT, d->file);
         add(&manifest, arena, d->name, SCOPE_KEY, scope_write(d, arena));
-        add(&manifest, arena, d->name, MANIFEST_START,
-            d->starts_now ? "now" : "beginning");
         if (d->kind != DECLARATION_SAGA)
             continue;
         buffer_clear(&names);
@@ -311,13 +295,6 @@ const char *manifest_get(const struct manifest *manifest, const char *name,
             strcmp(manifest->entries[i].key, key) == 0)
             return manifest->entries[i].value;
     return NULL;
-}
-
-bool manifest_is_uneven(const struct manifest *manifest, const char *name)
-{
-    const char *uneven = manifest_get(manifest, name, MANIFEST_UNEVEN);
-
-    return uneven != NULL && strcmp(uneven, "true") == 0;
 }
 
 enum status manifest_put(const struct state_table *state,

@@ -1,8 +1,8 @@
 /*
  * Manifest -- the facts about a set of scripts that the next deployment needs
  * and that no fingerprint holds. Each deployment stores its entries in
- * MOONTIDE_STATE. Entries of other names stay, because hosts with different
- * scripts may share a database.
+ * MOONTIDE_STATE. Entries of other names stay, because a removed name may
+ * return, and applications may share a database.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_MANIFEST_H
 #define HOST_APP_DEPLOY_FACTS_MANIFEST_H
@@ -15,18 +15,19 @@
 /* Keys of a consumer's entries. */
 #define MANIFEST_KEY       "key"       /* declaration.key_reach */
 #define MANIFEST_INPUTS    "inputs"    /* a projection's state_reach */
+#define MANIFEST_CODE      "code"      /* a JSON array of declaration.code */
 #define MANIFEST_STRICT    "strict"    /* "true" or "false" */
 #define MANIFEST_DEADLINES "deadlines" /* a JSON array of names */
 #define MANIFEST_SOURCES   "sources"   /* a JSON array of topics */
 #define MANIFEST_FACTS     "facts"     /* see app/deploy/facts/predecessor.h */
-#define MANIFEST_SCRIPT    "script"    /* the file that declares its effects */
-#define MANIFEST_START     "start"     /* "now" or "beginning" */
-#define MANIFEST_FILE      "file"      /* a hash of the `tables` file */
-/* A JSON array with the version, key_reach and key_core. The first two reveal
- * that 0.5.0, which does not update it, has deployed other scripts. */
-#define MANIFEST_KEY_CORE "key-core"
-/* "true" while its former scripts must bring its partitions to one position. */
-#define MANIFEST_UNEVEN "uneven"
+
+/* The digest of the release that updates a projection's live table during a
+ * side-by-side rebuild. */
+#define MANIFEST_LIVE "live release"
+
+#define MANIFEST_FILE     "file"     /* a hash of the `tables` file */
+#define MANIFEST_CONSUMER "consumer" /* its type */
+
 /* A JSON array with the name of a saga's step before each of its replies. */
 #define MANIFEST_REPLIES "replies"
 /* Under the name MESSAGE_FORGOTTEN: a JSON array with the tag, the event type
@@ -65,8 +66,6 @@ enum status manifest_read(const struct state_table *state, struct arena *arena,
 /** Returns NULL if there is no such entry. */
 const char *manifest_get(const struct manifest *manifest, const char *name,
                          const char *key);
-
-bool manifest_is_uneven(const struct manifest *manifest, const char *name);
 
 /** Reads one entry into `arena`. *value is NULL if there is none. */
 enum status manifest_read_entry(const struct state_table *state,

@@ -1,98 +1,66 @@
 /*
- * Moves -- finds the event types that leave one consumer with effects and enter
- * another.
+ * Moves -- decides what a deployment does with the events that listeners, sagas
+ * and routes lose and gain. The functions read and write nothing. They change
+ * the ranges (engine/rows/missed_range.h) in memory.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_MOVES_H
 #define HOST_APP_DEPLOY_FACTS_MOVES_H
 
-#include "app/deploy/facts/left_type.h"
-#include "app/deploy/facts/move_facts.h"
-#include "app/deploy/facts/predecessor.h"
-#include "app/deploy/facts/release.h"
-#include "engine/rows/held_return.h"
+#include "engine/rows/missed_range.h"
 
-/** A listener, saga or route that is registered or declared. */
-struct party {
-    struct consumer_name name;   /* as registered */
-    const struct declaration *d; /* NULL if the scripts lack it */
-    struct consumer_row row;
-    struct predecessor former;
-    struct held_return hold;
-    /* moves_find sets `d` and the following members. */
-    bool is_new;     /* this deployment decides where it starts */
-    bool is_ours;    /* these scripts or the preceding ones declare it */
-    bool runs;       /* it is undeclared, and a host runs it */
-    bool alike;      /* the scripts have the file that declared it */
-    bool is_cleared; /* it is held, and the scripts now deny the move */
+struct party; /* app/deploy/plan/stored_moves.h */
+
+/** One consumer in one source. */
+struct reader {
+    const struct party *party;
+    /* The events that it read when it was last deployed, and now will. */
+    struct event_set before, after;
+    struct missed_edge at; /* its checkpoints, with its former key */
+    int64_t key;           /* its next key */
+    bool is_new;           /* it has no checkpoints in the source yet */
+    bool replays;          /* it is new, and starts at the beginning */
+    bool denies;           /* renamed_from = false */
+    struct missed_ranges ranges;
+    bool changes; /* result: it must be locked, stored and fenced */
 };
 
+/** Events that get a handler. `from` is `to` if they return to its range. */
 struct move {
-    const struct party *from, *to;
-    struct text type;
-    const struct left_type *earlier; /* if an earlier deployment dropped it */
-    /* The taker must apply the events that the giver has not. After an earlier
-     * deployment, that holds only while a taker is held; `to` may then be
-     * `from`. */
-    bool owed;
-    bool doubtful; /* `from` may belong to another application */
+    struct reader *from, *to;
+    struct event_set events;
+    struct missed_range range; /* of `from` */
+    struct missed_range own;   /* if `to` has had the events: its taken range */
+    struct missed_edge edge;   /* the events up to here are not for `to` */
+    /* The range is too old or too wide to suggest the same handler, so `to`
+     * only avoids repeats. */
+    bool is_weak;
 };
 
-/** The members before `goes_back` are facts, and the rest is initially zero. */
+/** The caller sets the members before `list`, and zeroes the rest. */
 struct moves {
-    const struct manifest *manifest;
     struct arena *arena;
-    struct release release; /* before the deployment */
-    struct move_facts facts;
-    const struct declaration *declared, *running;
-    struct party *parties; /* at first the registered ones */
-    struct left_type *left;
-    size_t ndeclared, nrunning, nparties, nleft;
-    int64_t now, keep_missed; /* in microseconds */
-    bool goes_back;           /* the deployment is a rollback */
+    int64_t now, keep_missed; /* a negative period means no dead letters */
+    struct reader *readers;
+    size_t nreaders;
     struct move *list;
     size_t count;
 };
 
-struct party *moves_add_party(struct moves *moves, const char *type,
-                              const char *name);
+/** Opens a range for each loss, and finds the moves. */
+void moves_find(struct moves *moves);
 
-enum status moves_find(struct moves *moves, struct diag *diag) MUST_CHECK;
+/** The closed ranges that the move causes if its taker continues at `at`. */
+struct missed_ranges moves_letters(const struct moves *moves,
+                                   const struct move *move,
+                                   struct missed_edge at);
 
-/** Whether the declaration of this name gives or takes any events in this
- * deployment. */
-bool moves_involve(const struct moves *moves, const char *name);
+/** Records the moves. `at` of each taker must have its final checkpoints and
+ * its next key. */
+void moves_settle(struct moves *moves);
 
-/** The aggregates whose events of the type the declaration neither gives nor
- * takes over in the source. */
-struct aggregate_set moves_unmoved(const struct moves *moves,
-                                   const struct declaration *declaration,
-                                   struct text type, const char *source);
+bool moves_is_old(const struct moves *moves, const struct missed_range *range);
 
-/** Whether a consumer with effects waits for a decision about its start. */
-bool moves_is_held(const struct consumer_row *row);
-
-/** Whether the party has handled the type, and still does. */
-bool moves_keeps(const struct moves *moves, const struct party *party,
-                 struct text type);
-
-/** Whether one of the predecessor's types leaves with this deployment. */
-bool moves_leaves(const struct moves *moves, const struct party *party,
-                  struct text type);
-
-/** Whether another consumer has gained the type since the party was removed. */
-bool moves_was_taken(const struct moves *moves, const struct party *party,
-                     struct text type);
-
-/** Returns the last consumer that had the type of *row while `party` was
- * removed, if that one has lost it and hands nothing back. *row becomes that
- * consumer's row, or NULL. */
-const struct party *moves_interim(const struct moves *moves,
-                                  const struct party *party,
-                                  const struct left_type **row);
-
-/** The aggregates whose events move in one of the taker's sources. */
-struct aggregate_set moves_aggregates(const struct moves *moves,
-                                      const struct move *move,
-                                      const char *source);
+/** Whether the taker also gets the giver's undelivered messages. */
+bool moves_gives_rows(const struct move *move);
 
 #endif

@@ -1,10 +1,7 @@
 #include "app/deploy/facts/predecessor.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
-
 /* MANIFEST_FACTS is a list of these texts, followed by the stored types. */
-enum { VERSION, RELEASE, OWN_KEY, KEY_LOGIC, READS, SHAPE, FACTS };
+enum { VERSION, UNUSED, OWN_KEY, KEY_LOGIC, READS, SHAPE, FACTS };
 
 static void digest_reads(const struct declaration *d, char out[DIGEST_LEN + 1])
 {
@@ -19,8 +16,7 @@ static void digest_reads(const struct declaration *d, char out[DIGEST_LEN + 1])
     digest_end(&digest, out);
 }
 
-const char *predecessor_facts(const struct declaration *d, int64_t release,
-                              struct arena *arena)
+const char *predecessor_facts(const struct declaration *d, struct arena *arena)
 {
     const size_t ntypes = d->nstored > 0 ? d->nstored : 1;
     struct text *facts = arena_alloc(arena, (FACTS + ntypes) * sizeof(*facts));
@@ -29,9 +25,8 @@ const char *predecessor_facts(const struct declaration *d, int64_t release,
     const char *json;
 
     digest_reads(d, reads);
-    buffer_printf(&text, "%" PRId64, release);
     facts[VERSION] = text_of(d->version);
-    facts[RELEASE] = arena_copy(arena, buffer_text(&text));
+    facts[UNUSED] = TEXT_LITERAL("");
     facts[OWN_KEY] = text_of(d->own_key ? "true" : "false");
     facts[KEY_LOGIC] = text_of(d->key_logic);
     facts[READS] = text_of(reads);
@@ -39,7 +34,6 @@ const char *predecessor_facts(const struct declaration *d, int64_t release,
     /* A route without types forwards all. */
     for (size_t i = 0; i < ntypes; i++)
         facts[FACTS + i] = d->nstored > 0 ? d->stored[i] : DECLARATION_ANY_TYPE;
-    buffer_clear(&text);
     manifest_list_write(facts, FACTS + ntypes, &text);
     json = arena_string(arena, buffer_text(&text));
     buffer_free(&text);
@@ -47,36 +41,15 @@ const char *predecessor_facts(const struct declaration *d, int64_t release,
 }
 
 static void take_facts(struct predecessor *p, const struct text *facts,
-                       size_t count, const struct owner_awaited *awaited,
-                       struct arena *arena)
+                       size_t count)
 {
-    struct text *types = arena_alloc(arena,
-                                     (count + awaited->count) * sizeof(*types));
-
     p->known = true;
-    p->release = strtoll(facts[RELEASE].data, NULL, 10);
     p->own_key = text_equal(facts[OWN_KEY], TEXT_LITERAL("true"));
     p->key_logic = facts[KEY_LOGIC].data;
     p->reads = facts[READS].data;
     p->shape = facts[SHAPE].data;
-    p->nread = count - FACTS;
-    p->ntypes = p->nread + awaited->count;
-    p->types = types;
-    for (size_t i = 0; i < p->ntypes; i++)
-        types[i] = i < p->nread ? facts[FACTS + i]
-                                : awaited->types[i - p->nread];
-}
-
-static void take_key_core(struct predecessor *p, const char *entry,
-                          const char *version, struct arena *arena)
-{
-    size_t count;
-    const struct text *parts = manifest_list_read(entry, arena, &count);
-
-    if (count == 3 && p->key_reach != NULL &&
-        strcmp(parts[0].data, version) == 0 &&
-        strcmp(parts[1].data, p->key_reach) == 0)
-        p->key_core = parts[2].data;
+    p->types = facts + FACTS;
+    p->ntypes = count - FACTS;
 }
 
 enum status predecessor_read(const struct state_table *state,
@@ -87,77 +60,67 @@ enum status predecessor_read(const struct state_table *state,
 {
     const char *version = manifest_get(manifest, name->name, MANIFEST_VERSION);
     const char *strict = manifest_get(manifest, name->name, MANIFEST_STRICT);
-    struct owner_awaited awaited;
+    const char *type = manifest_get(manifest, name->name, MANIFEST_CONSUMER);
+
+    struct consumer_row row;
     size_t count;
     const struct text *facts = manifest_list_read(
         manifest_get(manifest, name->name, MANIFEST_FACTS), arena, &count);
     enum status status;
 
     *p = (struct predecessor){.known = false};
-    status = owner_read(state->db, name, &p->owner, diag);
-    if (status != STATUS_OK || version == NULL ||
-        !owner_matches(&p->owner, version))
+    status = registry_read(state->db, name, &row, diag);
+    if (status != STATUS_OK || !row.exists)
         return status;
+    memcpy(p->consumer_id, row.id, sizeof(row.id));
+    memcpy(p->stored_key, row.fingerprint.part[FINGERPRINT_KEY],
+           sizeof(p->stored_key));
+
+    /* Another kind of consumer may have taken the name. */
+    if (version == NULL || (type != NULL && strcmp(type, name->type) != 0))
+        return STATUS_OK;
+    text_clean(text_of(version), p->version, sizeof(p->version));
     p->key_reach = manifest_get(manifest, name->name, MANIFEST_KEY);
-    take_key_core(p, manifest_get(manifest, name->name, MANIFEST_KEY_CORE),
-                  version, arena);
     p->sources = manifest_list_read(
         manifest_get(manifest, name->name, MANIFEST_SOURCES), arena,
         &p->nsources);
+    p->code = manifest_list_read(
+        manifest_get(manifest, name->name, MANIFEST_CODE), arena, &p->ncode);
     p->scope = scope_read(manifest_get(manifest, name->name, SCOPE_KEY),
                           version, arena);
     p->strict = strict != NULL && strcmp(strict, "true") == 0;
-    if (!owner_is_known(&p->owner) || count <= FACTS ||
-        strcmp(facts[VERSION].data, version) != 0)
-        return STATUS_OK;
-    status = owner_awaited_read(state, &p->owner, arena, &awaited, diag);
-    if (status == STATUS_OK)
-        take_facts(p, facts, count, &awaited, arena);
-    return status;
+    if (count > FACTS && strcmp(facts[VERSION].data, version) == 0)
+        take_facts(p, facts, count);
+    return STATUS_OK;
 }
 
-bool predecessor_has_same_code(const struct predecessor *p,
-                               const struct declaration *d)
+bool predecessor_is(const struct predecessor *p, const struct declaration *d)
 {
-    for (size_t i = 0; i < d->nearlier; i++)
-        if (owner_allows(&p->owner, d->earlier[i].version))
-            return true;
-    return owner_allows(&p->owner, d->version);
+    /* The version covers no settings. */
+    for (size_t i = 0; i < p->ncode; i++)
+        if (p->ncode != d->ncode || !text_equal(p->code[i], d->code[i]))
+            return false;
+    return strcmp(p->version, d->version) == 0;
 }
 
 bool predecessor_keeps_key_text(const struct predecessor *p,
                                 const struct declaration *d)
 {
-    for (size_t i = 0; i < d->nearlier; i++)
-        if (owner_has_key_of(&p->owner, d->earlier[i].version))
-            return true;
-    return owner_has_key_of(&p->owner, d->version);
+    return strncmp(p->version, d->version, FINGERPRINT_VERSION_KEY) == 0;
 }
 
-/* The digests of earlier releases cover all upcast steps. They equal key_core
- * if those scripts had none. */
 static bool has_same_logic(const struct predecessor *p,
                            const struct declaration *d)
 {
-    if (!p->known || *p->key_logic == '\0')
-        return false;
-    return p->key_core != NULL ? strcmp(p->key_core, d->key_core) == 0
-                               : strcmp(p->key_logic, d->key_logic) == 0 ||
-                                     strcmp(p->key_logic, d->key_core) == 0;
+    return p->known && *p->key_logic != '\0' &&
+           strcmp(p->key_logic, d->key_logic) == 0;
 }
 
 bool predecessor_has_other_key(const struct predecessor *p,
                                const struct declaration *d)
 {
-    if (p->key_core != NULL)
-        return strcmp(p->key_core, d->key_core) != 0;
-    if (has_same_logic(p, d))
-        return false;
-    for (size_t i = 0; p->key_reach != NULL && i < d->nearlier; i++)
-        if (strcmp(p->key_reach, d->earlier[i].key_reach) == 0)
-            return false;
     return p->key_reach != NULL && strcmp(p->key_reach, d->key_reach) != 0 &&
-           strcmp(p->key_reach, d->key_core) != 0;
+           !has_same_logic(p, d);
 }
 
 bool predecessor_has_same_key(const struct predecessor *p,

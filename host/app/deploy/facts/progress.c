@@ -1,5 +1,6 @@
 #include "app/deploy/facts/progress.h"
 
+#include "app/deploy/facts/scope.h"
 #include "base/sizes.h"
 #include "store/topic/topic_mark.h"
 
@@ -32,44 +33,44 @@ enum status progress_read(struct progress *s, const char *consumer_id,
     return status;
 }
 
-bool progress_covers(const struct progress *s, struct text type,
-                     const struct message *message)
+static struct event_set events_of(const struct progress *s,
+                                  const struct text *types, size_t count)
 {
-    return (text_equal(message->type, type) ||
-            text_equal(type, DECLARATION_ANY_TYPE)) &&
-           aggregate_set_has(*s->aggregates, message->aggregate_type);
+    const struct aggregate_set named = {types, count, false};
+
+    return (struct event_set){aggregate_set_has(named, DECLARATION_ANY_TYPE)
+                                  ? (struct aggregate_set){.except = true}
+                                  : named,
+                              s->aggregates != NULL
+                                  ? *s->aggregates
+                                  : scope_declared(s->d, s->d->source)};
 }
 
 struct event_filter progress_filter(const struct progress *s,
                                     const struct text *types, size_t count)
 {
-    struct event_filter filter = {.types = types,
-                                  .ntypes = count,
-                                  .aggregates = s->d->aggregates,
-                                  .naggregates = s->d->naggregates};
-
-    if (s->aggregates != NULL) {
-        filter.aggregates = s->aggregates->names;
-        filter.naggregates = s->aggregates->except ? 0 : s->aggregates->count;
-    }
-    for (size_t i = 0; i < count; i++)
-        if (text_equal(types[i], DECLARATION_ANY_TYPE))
-            filter.ntypes = 0;
-    return filter;
+    return event_set_filter(events_of(s, types, count));
 }
 
 enum status progress_find(const struct progress *s, const struct text *types,
                           size_t count, int64_t partition, int64_t after,
                           int64_t upto, int64_t *position, struct diag *diag)
 {
-    struct event_filter filter = progress_filter(s, types, count);
+    return progress_find_in(s, events_of(s, types, count), partition, after,
+                            upto, position, diag);
+}
+
+enum status progress_find_in(const struct progress *s, struct event_set events,
+                             int64_t partition, int64_t after, int64_t upto,
+                             int64_t *position, struct diag *diag)
+{
+    struct event_filter filter = event_set_filter(events);
     struct event_range range = {after > 0 ? after : 0, upto, 1, 1};
     struct event_page page = {.count = 0};
     enum status status = STATUS_OK;
 
     *position = upto + 1;
-    if (count == 0 || range.after >= upto ||
-        (s->aggregates != NULL && aggregate_set_is_empty(*s->aggregates)))
+    if (range.after >= upto || event_set_is_empty(events))
         return STATUS_OK;
     if (!progress_can_search(s->d->source)) {
         *position = range.after + 1;
@@ -81,30 +82,15 @@ enum status progress_find(const struct progress *s, const struct text *types,
         status = event_page_read(topics_find(&s->app->topics, s->d->source),
                                  s->app->db, &filter, &range, &page, diag);
         for (size_t i = page.count; status == STATUS_OK && i-- > 0;)
-            if (s->aggregates == NULL ||
-                aggregate_set_has(*s->aggregates,
-                                  page.messages[i].aggregate_type))
+            if (event_set_has(events, &page.messages[i]))
                 *position = page.messages[i].position;
         range.after = page.through;
-        /* Many events of excluded aggregates may follow. */
+        /* Many events of excluded names may follow. */
         if (page.count > 0)
             range = (struct event_range){page.through, upto,
                                          SIZE(SEARCH_PAGE_MESSAGES),
                                          SIZE(LAG_SEARCH_BYTES)};
     }
     event_page_free(&page);
-    return status;
-}
-
-enum status progress_find_unread(const struct progress *s, struct text type,
-                                 int64_t upto, int64_t *position,
-                                 struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    *position = upto + 1;
-    for (int p = 0; status == STATUS_OK && p < s->checkpoints.partitions; p++)
-        status = progress_find(s, &type, 1, p, s->checkpoints.position[p],
-                               *position - 1, position, diag);
     return status;
 }

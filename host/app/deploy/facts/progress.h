@@ -6,8 +6,8 @@
 #define HOST_APP_DEPLOY_FACTS_PROGRESS_H
 
 #include "app/application.h"
-#include "engine/rows/aggregate_set.h"
 #include "engine/rows/checkpoint.h"
+#include "engine/rows/event_set.h"
 #include "store/topic/event_page.h"
 #include "store/topic/high_water_mark.h"
 
@@ -31,11 +31,6 @@ bool progress_can_search(const char *source);
 enum status progress_read(struct progress *progress, const char *consumer_id,
                           struct arena *arena, struct diag *diag) MUST_CHECK;
 
-/** Whether the message has the type, and one of the aggregates, which must be
- * set. */
-bool progress_covers(const struct progress *progress, struct text type,
-                     const struct message *message);
-
 /** The filter cannot exclude aggregates, so it may match further events. */
 struct event_filter progress_filter(const struct progress *progress,
                                     const struct text *types, size_t count);
@@ -48,10 +43,10 @@ enum status progress_find(const struct progress *progress,
                           int64_t partition, int64_t after, int64_t upto,
                           int64_t *position, struct diag *diag) MUST_CHECK;
 
-/** The same for one type, after the checkpoint of each partition. */
-enum status progress_find_unread(const struct progress *progress,
-                                 struct text type, int64_t upto,
-                                 int64_t *position,
-                                 struct diag *diag) MUST_CHECK;
+/** The same for a set of events, in place of the aggregates of `progress`. */
+enum status progress_find_in(const struct progress *progress,
+                             struct event_set events, int64_t partition,
+                             int64_t after, int64_t upto, int64_t *position,
+                             struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,9 +1,7 @@
 #include "app/deploy/facts/rebuild_notes.h"
 
 #include "app/declared_consumer.h"
-#include "app/deploy/facts/script_record.h"
 #include "app/deploy/facts/type_change.h"
-#include "sql_statements.h"
 
 /* The fingerprint names the declaration that wrote the rows. The predecessor
  * does not, once a host has started with scripts that halt the projection. */
@@ -32,37 +30,6 @@ static enum status read_dropped(const struct state_table *state,
     return STATUS_OK;
 }
 
-/* Only the owner's version runs a consumer. During a side-by-side rebuild, its
- * hosts can also have the next version, which the manifest then names. During a
- * rollout, a host that does not run the consumer may have this version. */
-static enum status read_hosts(struct application *app,
-                              const struct state_table *state,
-                              const struct declaration *d, struct arena *arena,
-                              struct rebuild_notes *notes, struct diag *diag)
-{
-    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
-    struct owner owner;
-    const char *deployed = NULL;
-    int64_t hosts = 0;
-    bool found;
-    enum status status = owner_read(state->db, &name, &owner, diag);
-
-    if (status != STATUS_OK || owner_allows(&owner, d->version))
-        return status;
-    status = manifest_read_entry(state, d->name, MANIFEST_VERSION, arena,
-                                 &deployed, diag);
-    if (status == STATUS_OK &&
-        (deployed == NULL || strcmp(deployed, d->version) != 0))
-        status = db_query_int64(
-            state->db,
-            SQL(CONSUMER_HOSTS, db_string(name.type), db_string(name.name)),
-            &hosts, &found, diag);
-    if (status == STATUS_OK && hosts > 0)
-        status = script_record_all_run_one_other(app, app->script,
-                                                 &notes->needs_reload, diag);
-    return status;
-}
-
 enum status rebuild_notes_read(struct application *app, const char *consumer,
                                struct arena *arena, struct rebuild_notes *notes,
                                struct diag *diag)
@@ -84,11 +51,8 @@ enum status rebuild_notes_read(struct application *app, const char *consumer,
         status = registry_read(app->db, &name, &row, diag);
     if (status == STATUS_OK && row.exists &&
         fingerprint_is_stored(&row.fingerprint) &&
-        registry_verdict(&row, &d->fingerprint) != FINGERPRINT_EQUAL) {
+        registry_verdict(&row, &d->fingerprint) != FINGERPRINT_EQUAL)
         status = read_dropped(&state, d, &row, arena, notes, diag);
-        if (status == STATUS_OK)
-            status = read_hosts(app, &state, d, arena, notes, diag);
-    }
     db_rollback(app->db);
     return status;
 }

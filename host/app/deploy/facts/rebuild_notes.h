@@ -13,7 +13,6 @@ struct rebuild_notes {
      * There are none if the manifest does not know that declaration. */
     struct text *dropped;
     size_t ndropped;
-    bool needs_reload; /* all running hosts have another version of it */
 };
 
 /** Uses its own transaction. The result lives in `arena`. It is empty unless

@@ -19,7 +19,7 @@ static void add(struct removed_deadlines *all, const char *json,
 
 struct removed_deadlines removed_deadlines_of(const struct manifest *previous,
                                               const struct declaration *d,
-                                              bool is_rollback,
+
                                               struct arena *arena)
 {
     struct removed_deadlines all = {.count = 0};
@@ -27,8 +27,7 @@ struct removed_deadlines removed_deadlines_of(const struct manifest *previous,
     add(&all, manifest_get(previous, d->name, SAGA_DECLARED_DEADLINES), d,
         arena);
     all.nearlier = all.count;
-    if (is_rollback)
-        add(&all, manifest_get(previous, d->name, MANIFEST_DEADLINES), d,
-            arena);
+
+    add(&all, manifest_get(previous, d->name, MANIFEST_DEADLINES), d, arena);
     return all;
 }

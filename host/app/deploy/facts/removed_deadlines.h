@@ -1,6 +1,6 @@
 /*
- * Removed deadlines -- the deadline handlers that a rollback takes from a saga.
- * Their deadlines wait until a deployment has the handler again.
+ * Removed deadlines -- the deadline handlers that deployments have taken from a
+ * saga. Their deadlines wait until a deployment has the handler again.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_REMOVED_DEADLINES_H
 #define HOST_APP_DEPLOY_FACTS_REMOVED_DEADLINES_H
@@ -17,7 +17,7 @@ struct removed_deadlines {
  * lives in `arena`. */
 struct removed_deadlines
 removed_deadlines_of(const struct manifest *previous,
-                     const struct declaration *declaration, bool is_rollback,
+                     const struct declaration *declaration,
                      struct arena *arena);
 
 #endif

@@ -47,13 +47,6 @@ void script_version_changes(const struct script_version *from,
                             const struct script_version *to,
                             struct buffer *out);
 
-/** Converts to and from JSON. INVALID if the text is malformed. */
-void script_version_write(const struct script_version *version,
-                          struct buffer *out);
-enum status script_version_read(struct text json,
-                                struct script_version *version,
-                                struct diag *diag) MUST_CHECK;
-
 /** Number of hash characters shown to users. */
 #define SCRIPT_VERSION_SHOWN 8
 

@@ -1,7 +1,6 @@
 #include "app/deploy/facts/table_change.h"
 
 #include "app/declared_table.h"
-#include "app/rebuild/side_by_side.h"
 #include "driver/db/shape.h"
 
 #include <ctype.h>
@@ -34,8 +33,6 @@ enum status table_change_inspect(struct application *app,
     if (has_shape_of(previous, d))
         return STATUS_OK;
     status = declared_table_on_change(app, d, &skips, diag);
-    if (status == STATUS_OK && !skips)
-        status = side_by_side_read_defers(app, d, &skips, diag);
     if (status != STATUS_OK || skips)
         return status;
     *creates = true;

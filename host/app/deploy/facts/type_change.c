@@ -20,9 +20,6 @@
 
 bool type_change_handles(const struct declaration *d, struct text type)
 {
-    for (size_t i = 0; i < d->ndeadlines; i++)
-        if (text_equal(d->deadlines[i], type))
-            return true;
     return d->nstored == 0 || declaration_reads(d, type);
 }
 
@@ -36,53 +33,13 @@ bool type_change_applies(const struct type_change *change)
     return predecessor_reads_same(change->former, d);
 }
 
-const struct text *type_change_dropped(const struct type_change *change,
-                                       bool only_awaited, size_t *count)
-{
-    const struct predecessor *former = change->former;
-    struct text *types = arena_alloc(change->arena,
-                                     (former->ntypes + 1) * sizeof(*types));
-
-    *count = 0;
-    for (size_t i = only_awaited ? former->nread : 0; i < former->ntypes; i++)
-        if (!type_change_handles(change->declaration, former->types[i]))
-            types[(*count)++] = former->types[i];
-    return types;
-}
-
 enum status type_change_progress(const struct type_change *change, size_t index,
                                  struct progress *s, struct diag *diag)
 {
     *s = (struct progress){.app = change->app,
                            .d = declaration_source(change->declaration, index),
                            .own_key = change->former->own_key};
-    return progress_read(s, change->former->owner.consumer_id, change->arena,
-                         diag);
-}
-
-enum status type_change_added(const struct type_change *change,
-                              struct owner_awaited *added, struct diag *diag)
-{
-    const struct declaration *d = change->declaration;
-    struct text *types = arena_alloc(change->arena,
-                                     (d->nstored + 1) * sizeof(*types));
-    enum status status = STATUS_OK;
-
-    *added = (struct owner_awaited){.types = types, .after = INT64_MAX};
-    if (!type_change_applies(change))
-        return STATUS_OK;
-    for (size_t i = 0; i < d->nstored; i++)
-        if (!predecessor_takes(change->former, d->stored[i]) &&
-            !text_equal(d->stored[i], DECLARATION_ANY_TYPE))
-            types[added->count++] = d->stored[i];
-    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
-        struct progress s;
-
-        status = type_change_progress(change, i, &s, diag);
-        if (checkpoints_highest(&s.checkpoints) < added->after)
-            added->after = checkpoints_highest(&s.checkpoints);
-    }
-    return status;
+    return progress_read(s, change->former->consumer_id, change->arena, diag);
 }
 
 /* FOUND if an event of the types lies, or may have lain, below the highest
@@ -93,7 +50,7 @@ static enum status find_passed(const struct progress *s, struct type_scan *scan,
 {
     struct application *app = s->app;
     const struct event_filter filter = progress_filter(s, types, count);
-    struct archived_streams archived = {.db = app->db, .arena = scan->arena};
+    struct archived_streams archived = {.db = app->db, .arena = &scan->arena};
     const int64_t highest = checkpoints_highest(&s->checkpoints);
     enum status status = archived_streams_read(&archived, diag);
 
@@ -102,6 +59,35 @@ static enum status find_passed(const struct progress *s, struct type_scan *scan,
         s->mark.start != 0 || archived_streams_match(&archived, &filter, NULL))
         return status;
     return type_scan_ask(scan, s->d->source, &filter, highest, answer, diag);
+}
+
+static bool is_among(struct text entry, const struct text *subjects,
+                     size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (text_equal(fingerprint_compute_subject(entry), subjects[i]))
+            return true;
+    return false;
+}
+
+void type_change_undo_code(const struct type_change *change,
+                           const struct text *subjects, size_t count,
+                           struct declaration *was)
+{
+    const struct declaration *d = change->declaration;
+    const struct predecessor *former = change->former;
+    struct text *code = arena_alloc(
+        change->arena, (d->ncode + former->ncode + 1) * sizeof(*code));
+
+    was->code = code;
+    was->ncode = 0;
+    for (size_t i = 0; i < d->ncode; i++)
+        if (!is_among(d->code[i], subjects, count))
+            code[was->ncode++] = d->code[i];
+    for (size_t i = 0; i < former->ncode; i++)
+        if (is_among(former->code[i], subjects, count))
+            code[was->ncode++] = former->code[i];
+    fingerprint_compute_code(was);
 }
 
 enum status type_change_find_conflict(const struct type_change *change,
@@ -113,9 +99,9 @@ enum status type_change_find_conflict(const struct type_change *change,
 {
     const struct declaration *d = change->declaration;
     struct declaration was = *d;
-    struct text *differ = arena_alloc(change->arena,
-                                      (d->nstored + change->former->nread + 1) *
-                                          sizeof(*differ));
+    struct text *differ = arena_alloc(
+        change->arena,
+        (d->nstored + change->former->ntypes + 1) * sizeof(*differ));
     size_t count = 0;
     enum status status = STATUS_OK;
 
@@ -123,9 +109,8 @@ enum status type_change_find_conflict(const struct type_change *change,
     if (!type_change_applies(change) || row->state == CONSUMER_REBUILDING)
         return STATUS_OK;
     was.stored = change->former->types;
-    was.nstored = change->former->nread;
+    was.nstored = change->former->ntypes;
     fingerprint_compute_sources(&was);
-    *before = was.fingerprint;
     for (size_t i = 0; i < d->nstored + was.nstored; i++) {
         const struct text type = i < d->nstored ? d->stored[i]
                                                 : was.stored[i - d->nstored];
@@ -133,6 +118,8 @@ enum status type_change_find_conflict(const struct type_change *change,
         if (declaration_reads(d, type) != declaration_reads(&was, type))
             differ[count++] = type;
     }
+    type_change_undo_code(change, differ, count, &was);
+    *before = was.fingerprint;
     if (count == 0 || !fingerprint_is_stored(&row->fingerprint) ||
         registry_verdict(row, before) == FINGERPRINT_CHANGED)
         return STATUS_OK;

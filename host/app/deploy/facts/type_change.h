@@ -21,22 +21,9 @@ struct type_change {
 /** Whether all sources are covered, and only the types may differ. */
 bool type_change_applies(const struct type_change *change);
 
-/** Whether it reads the type. An acting owner also awaits deadlines, so their
- * names count too. */
+/** Whether it reads the type. */
 bool type_change_handles(const struct declaration *declaration,
                          struct text type);
-
-/** Lists the types that the predecessor reads or awaits, and the declaration
- * does not. With `only_awaited`, it omits the first kind. The list may hold
- * "*". */
-const struct text *type_change_dropped(const struct type_change *change,
-                                       bool only_awaited, size_t *count);
-
-/** Lists the added types, and the highest checkpoint. "*" cannot be awaited,
- * and is left out. */
-enum status type_change_added(const struct type_change *change,
-                              struct owner_awaited *added,
-                              struct diag *diag) MUST_CHECK;
 
 /** Reads the predecessor's progress in one source of the declaration. */
 enum status type_change_progress(const struct type_change *change, size_t index,
@@ -52,5 +39,11 @@ enum status type_change_find_conflict(const struct type_change *change,
                                       struct fingerprint *before,
                                       enum type_scan_answer *conflict,
                                       struct diag *diag) MUST_CHECK;
+
+/** Gives `was` the declaration's code, except that these event types or topics
+ * have their former code. */
+void type_change_undo_code(const struct type_change *change,
+                           const struct text *subjects, size_t count,
+                           struct declaration *was);
 
 #endif

@@ -63,11 +63,11 @@ static struct type_question *find_or_add(struct type_scan *scan,
                                          const struct event_filter *filter)
 {
     struct type_question asked = {
-        .source = arena_string(scan->arena, text_of(source))};
+        .source = arena_string(&scan->arena, text_of(source))};
 
-    add_all(&asked.types, filter->types, filter->ntypes, scan->arena);
+    add_all(&asked.types, filter->types, filter->ntypes, &scan->arena);
     add_all(&asked.aggregates, filter->aggregates, filter->naggregates,
-            scan->arena);
+            &scan->arena);
     for (size_t i = 0; i < scan->count; i++) {
         struct type_question *q = &scan->questions[i];
 
@@ -76,7 +76,7 @@ static struct type_question *find_or_add(struct type_scan *scan,
             is_same(&q->aggregates, &asked.aggregates))
             return q;
     }
-    scan->questions = arena_grow(scan->arena, scan->questions, scan->count,
+    scan->questions = arena_grow(&scan->arena, scan->questions, scan->count,
                                  sizeof(asked));
     scan->questions[scan->count] = asked;
     return &scan->questions[scan->count++];

@@ -10,11 +10,12 @@
 
 enum type_scan_answer { TYPE_SCAN_ABSENT, TYPE_SCAN_UNKNOWN, TYPE_SCAN_FOUND };
 
-/** The caller sets the members before `questions`, and zeroes the rest. */
+/** The caller sets the members before `arena`, and zeroes the rest. It frees
+ * the arena. */
 struct type_scan {
     struct application *app;
-    struct arena *arena;
     int64_t limit; /* the last position to read; 0 only collects questions */
+    struct arena arena;
     struct type_question *questions;
     size_t count;
 };

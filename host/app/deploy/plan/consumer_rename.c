@@ -8,11 +8,10 @@ enum status consumer_rename_find(struct consumer_rename *r, struct diag *diag)
     struct application *app = r->plan->app;
     struct consumer_name name = {declaration_consumer_type(r->d), r->d->name};
     enum status status = registry_read(app->db, &name, &r->own, diag);
-    bool started;
 
     r->former = r->successor = r->missed = NULL;
-    started = r->own.exists && !moves_is_held(&r->own);
-    if (status == STATUS_OK && !started)
+
+    if (status == STATUS_OK && !r->own.exists)
         status = former_read(app->db, former_name_of(&name, &r->arena),
                              &r->arena, &r->successor, diag);
     for (size_t i = 0;
@@ -21,7 +20,7 @@ enum status consumer_rename_find(struct consumer_rename *r, struct diag *diag)
         name.name = r->d->renamed_from[i].data;
         status = registry_read(app->db, &name, &r->row, diag);
         if (r->row.exists)
-            *(started ? &r->missed : &r->former) = name.name;
+            *(r->own.exists ? &r->missed : &r->former) = name.name;
     }
     /* A merge has renamed one listed consumer, and the others have moved. */
     for (size_t i = 0;
@@ -61,36 +60,6 @@ enum status consumer_rename_successor(struct application *app,
     for (size_t i = 0; *successor != NULL && i < count; i++)
         if (strcmp(list[i].name, *successor) == 0)
             *successor = NULL;
-    return status;
-}
-
-enum status consumer_rename_check_unsubscribe(struct application *app,
-                                              const char *name,
-                                              struct diag *diag)
-{
-    size_t count = 0;
-    const struct declaration *list = app->script != NULL
-                                         ? script_declarations(app->script,
-                                                               &count)
-                                         : NULL;
-    struct arena arena = ARENA_EMPTY;
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        const char *successor = NULL;
-
-        if (!declaration_is_projection(&list[i]))
-            status = consumer_rename_successor(app, app->script, &list[i],
-                                               &arena, &successor, diag);
-        if (successor != NULL && strcmp(successor, name) == 0)
-            status = diag_set(
-                diag, STATUS_REFUSED,
-                "%s '%s' continues the work of '%s', so either name would then "
-                "repeat its effects; set renamed_from = \"%s\" to go back to "
-                "that name, or use --force",
-                declaration_consumer_type(&list[i]), name, list[i].name, name);
-    }
-    arena_free(&arena);
     return status;
 }
 

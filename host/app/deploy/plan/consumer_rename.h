@@ -40,10 +40,4 @@ enum status consumer_rename_successor(struct application *app,
                                       const char **successor,
                                       struct diag *diag) MUST_CHECK;
 
-/** REFUSED if `name` is such a successor. A new subscription would repeat its
- * effects. */
-enum status consumer_rename_check_unsubscribe(struct application *app,
-                                              const char *name,
-                                              struct diag *diag) MUST_CHECK;
-
 #endif

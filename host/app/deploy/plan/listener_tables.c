@@ -37,7 +37,7 @@ enum status listener_tables_each(struct plan *plan, listener_tables_fn check,
                       "does not match %s",
                       d->file, d->line, d->name, d->tables_file);
             diag_append(diag, "; change the database first, or continue with "
-                              "`moontide reload --accept`");
+                              "`moontide deploy --accept`");
         }
         status = plan_take(plan, CHANGE_LISTENER_TABLE, d->name, status, diag);
     }

@@ -8,7 +8,9 @@
 #include "app/deploy/plan/plan_consumer.h"
 #include "app/deploy/plan/plan_corrections.h"
 #include "app/deploy/plan/plan_database.h"
+#include "app/deploy/plan/plan_decimals.h"
 #include "app/deploy/plan/plan_first_names.h"
+#include "app/deploy/plan/plan_former.h"
 #include "app/deploy/plan/plan_late.h"
 #include "app/deploy/plan/plan_one_way.h"
 #include "app/deploy/plan/plan_prefixes.h"
@@ -29,18 +31,37 @@
 
 static const struct {
     const char *word, *code;
-    enum verdict start, reload;
+    enum verdict verdict;
 } CHANGES[] = {
-#define CHANGE_ROW(name, word, start, reload)                                  \
-    {word, "plan/" word, VERDICT_##start, VERDICT_##reload},
+#define CHANGE_ROW(name, word, verdict) {word, "plan/" word, VERDICT_##verdict},
     CHANGE_MAP(CHANGE_ROW)
 #undef CHANGE_ROW
 };
 
-enum verdict plan_verdict(enum change change, enum plan_occasion occasion)
+enum verdict plan_verdict(enum change change)
 {
-    return occasion == PLAN_RELOAD ? CHANGES[change].reload
-                                   : CHANGES[change].start;
+    return CHANGES[change].verdict;
+}
+
+static enum verdict excused(const struct finding *f)
+{
+    switch (f->change) {
+    case CHANGE_DECLARATION:
+    case CHANGE_TOTALS:
+    case CHANGE_NO_REBUILD:
+    case CHANGE_STEP:
+    case CHANGE_ASSOCIATION:
+    case CHANGE_ARCHIVED:
+        return VERDICT_HALT;
+    default:
+        return f->verdict == VERDICT_ACCEPT ? VERDICT_WARN : f->verdict;
+    }
+}
+
+void plan_excuse(struct plan *plan, size_t first)
+{
+    for (size_t i = first; i < plan->count; i++)
+        plan->findings[i].verdict = excused(&plan->findings[i]);
 }
 
 const char *plan_code(enum change change)
@@ -55,7 +76,7 @@ void plan_append_code(struct buffer *text, const char *code)
     buffer_printf(text, "%s [%s]", is_sql ? " --" : "", code);
 }
 
-enum verdict plan_start_of(const struct plan *plan, const char *name)
+enum verdict plan_verdict_of(const struct plan *plan, const char *name)
 {
     enum verdict gravest = VERDICT_ALLOW;
 
@@ -63,8 +84,8 @@ enum verdict plan_start_of(const struct plan *plan, const char *name)
         const struct finding *f = &plan->findings[i];
 
         if (f->name != NULL && strcmp(f->name, name) == 0 &&
-            CHANGES[f->change].start > gravest)
-            gravest = CHANGES[f->change].start;
+            f->verdict > gravest)
+            gravest = f->verdict;
     }
     return gravest;
 }
@@ -72,8 +93,7 @@ enum verdict plan_start_of(const struct plan *plan, const char *name)
 bool plan_is_deployable(const struct plan *plan)
 {
     for (size_t i = 0; i < plan->count; i++)
-        if (CHANGES[plan->findings[i].change].start >= VERDICT_HALT ||
-            CHANGES[plan->findings[i].change].reload >= VERDICT_HALT)
+        if (plan->findings[i].verdict >= VERDICT_HALT)
             return false;
     return true;
 }
@@ -86,8 +106,8 @@ static void finding_members(struct result *r, const void *value)
 
     result_string(r, "change", CHANGES[f->change].word);
     result_string(r, "name|null", f->name);
-    result_string(r, "start", words[CHANGES[f->change].start]);
-    result_string(r, "reload", words[CHANGES[f->change].reload]);
+    result_string(r, "start", words[f->verdict]);
+    result_string(r, "reload", words[f->verdict]);
     result_string(r, "message", f->message);
 }
 
@@ -108,9 +128,10 @@ void plan_write(const struct plan *plan, size_t limit, struct buffer *json)
         items.len = len;
         snprintf(rest, sizeof(rest), "%zu more; see `moontide plan`",
                  plan->count - i);
-        result_add(
-            &items, &plan_finding_type,
-            &(struct finding){.change = CHANGE_NOT_CHECKED, .message = rest});
+        result_add(&items, &plan_finding_type,
+                   &(struct finding){.change = CHANGE_NOT_CHECKED,
+                                     .verdict = VERDICT_WARN,
+                                     .message = rest});
         break;
     }
     buffer_printf(json, "[%s]", buffer_text(&items).data);
@@ -166,33 +187,26 @@ const char *plan_code_of_refusal(struct text json, const char *refusal)
 const char *plan_write_lines(struct text json, struct buffer *lines)
 {
     struct json_members items = json_members_of(json_first(json));
-    struct buffer start = BUFFER_EMPTY, reload = BUFFER_EMPTY;
+    struct buffer verdict = BUFFER_EMPTY;
     struct json_value item;
     const char *notable = NULL;
 
     while (json_items_next(&items, &item) && item.kind == JSON_OBJECT) {
         const char *code = code_of(item);
 
-        buffer_clear(&start);
-        buffer_clear(&reload);
-        write_member(item, "start", &start);
-        write_member(item, "reload", &reload);
+        buffer_clear(&verdict);
+        write_member(item, "start", &verdict);
         write_member(item, "change", lines);
-        if (text_equal(buffer_text(&start), buffer_text(&reload)))
-            buffer_printf(lines, " (%s): ", buffer_text(&start).data);
-        else
-            buffer_printf(lines, " (start: %s, reload: %s): ",
-                          buffer_text(&start).data, buffer_text(&reload).data);
+        buffer_printf(lines, " (%s): ", buffer_text(&verdict).data);
         write_member(item, "message", lines);
         if (code != NULL)
             plan_append_code(lines, code);
         buffer_append_char(lines, '\n');
         if (notable == NULL &&
-            !text_equal(buffer_text(&reload), TEXT_LITERAL("allow")))
+            !text_equal(buffer_text(&verdict), TEXT_LITERAL("allow")))
             notable = code;
     }
-    buffer_free(&start);
-    buffer_free(&reload);
+    buffer_free(&verdict);
     return notable;
 }
 
@@ -208,8 +222,11 @@ void plan_add(struct plan *plan, enum change change, const char *name,
     plan->findings = arena_grow(&plan->arena, plan->findings, plan->count,
                                 sizeof(*plan->findings));
     plan->findings[plan->count++] = (struct finding){
-        change, name != NULL ? arena_string(&plan->arena, text_of(name)) : NULL,
-        arena_string(&plan->arena, buffer_text(&message)), STATUS_REFUSED,
+        change,
+        plan_verdict(change),
+        name != NULL ? arena_string(&plan->arena, text_of(name)) : NULL,
+        arena_string(&plan->arena, buffer_text(&message)),
+        STATUS_REFUSED,
         false};
     buffer_free(&message);
 }
@@ -248,16 +265,26 @@ bool plan_has(const struct plan *plan, enum change change, const char *name)
     return false;
 }
 
+/* A spec cannot give --accept to testing.host, and may want to see what a
+ * change does to stored sagas and tables. */
+static bool is_accepted(const struct plan *plan, const struct finding *f)
+{
+    return plan->accepts == RELEASE_ACCEPTS_ALL ||
+           (plan->occasion == PLAN_START &&
+            plan->app->settings->inputs.in_spec &&
+            f->change != CHANGE_NO_MOVE && f->change != CHANGE_RETRACTIONS);
+}
+
 /* Orders the refusals, and is 0 for other findings. One that --accept cannot
  * override is reported first. A changed declaration explains an unfit table. */
 static int rank(const struct plan *plan, const struct finding *f)
 {
-    const enum verdict verdict = plan_verdict(f->change, plan->occasion);
-
-    if (verdict == VERDICT_REFUSE)
-        return f->change == CHANGE_TABLE && plan->occasion == PLAN_RELOAD ? 1
-                                                                          : 3;
-    return verdict == VERDICT_ACCEPT && !plan->accept ? 2 : 0;
+    if (plan->accepts == RELEASE_ACCEPTS_HALTS &&
+        (f->change == CHANGE_DECLARATION || f->change == CHANGE_TOTALS))
+        return 0;
+    if (f->verdict == VERDICT_REFUSE)
+        return f->change == CHANGE_TABLE ? 1 : 3;
+    return f->verdict == VERDICT_ACCEPT && !is_accepted(plan, f) ? 2 : 0;
 }
 
 void plan_name_refusal(struct diag *diag, const char *code)
@@ -340,11 +367,12 @@ static enum status read_previous(struct plan *plan, struct diag *diag)
 
     plan->state = state_table_of(app->db, &app->settings->names);
     status = manifest_read(&plan->state, &plan->arena, &plan->previous, diag);
-    if (status == STATUS_OK)
-        status = release_read(&plan->state, &plan->previous, plan->script,
-                              &plan->arena, &plan->release, diag);
-    if (plan->previous.count == 0 && plan->occasion == PLAN_RELOAD)
-        plan->previous = manifest_describe(app->script, &plan->arena);
+    if (status == STATUS_OK && plan->before_migration)
+        plan->lineage = lineage_inherit(app, &plan->previous, plan->script,
+                                        &plan->arena);
+    else if (status == STATUS_OK)
+        status = lineage_read(app, &plan->previous, plan->script, plan->is_edit,
+                              &plan->arena, &plan->lineage, diag);
     return status;
 }
 
@@ -352,17 +380,16 @@ static enum status find_moves(struct plan *plan, struct diag *diag)
 {
     enum status status = db_begin_read(plan->app->db, diag);
 
-    plan->moves = (struct moves){.manifest = &plan->previous,
-                                 .arena = &plan->arena,
-                                 .release = plan->release};
+    plan->moves = (struct moves){.arena = &plan->arena};
     if (status == STATUS_OK)
         status = stored_moves_find(plan->app, plan->script, &plan->state,
+                                   &plan->previous, &plan->lineage,
                                    &plan->moves, diag);
     db_rollback(plan->app->db);
     return status;
 }
 
-/* A start or a reload runs these, but a preview must not write. */
+/* A deployment runs these, but a preview must not write. */
 static enum status list_untried(struct plan *plan, struct diag *diag)
 {
     struct manifest next;
@@ -404,7 +431,9 @@ static const struct {
     {.run = inspect_settings},
     {.run = plan_rights},
     {.run = read_previous},
+    {.run = plan_former},
     {.run = plan_database_tables},
+    {.run = plan_decimals},
     {.run = plan_database_routines},
     {.run = plan_database_tags},
     {.features = FEATURE_BEFORE_CONSUMERS},
@@ -453,6 +482,8 @@ enum status plan_make(struct plan *plan, struct diag *diag)
             status = inspect(plan, f->deploy.plan[INSPECTIONS[i].features],
                              diag);
     }
+    if (plan->lineage.is_current)
+        plan_excuse(plan, 0);
     return status;
 }
 
@@ -475,5 +506,7 @@ enum status plan_make_first(struct plan *plan, struct diag *diag)
 
 void plan_free(struct plan *plan)
 {
+    script_close(plan->loaded);
+    arena_free(&plan->own_scan.arena);
     arena_free(&plan->arena);
 }

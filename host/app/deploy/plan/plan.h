@@ -8,37 +8,28 @@
 #define HOST_APP_DEPLOY_PLAN_PLAN_H
 
 #include "app/application.h"
+#include "app/deploy/facts/lineage.h"
 #include "app/deploy/facts/moves.h"
 #include "app/deploy/facts/predecessor.h"
-#include "app/deploy/facts/release.h"
 #include "app/deploy/facts/type_scan.h"
 #include "app/deploy/plan/verdicts.h"
 #include "base/result.h"
+#include "engine/rows/release_row.h"
 #include "store/schema/roles.h"
 
 enum plan_occasion {
-    PLAN_START,
-    PLAN_RELOAD,  /* app->script holds the running scripts */
+    PLAN_START, /* a host has just opened the database, and can wait */
+    PLAN_DEPLOY,
     PLAN_PREVIEW, /* for `plan` and `status`; the user may be another one */
 };
 
 struct finding {
     enum change change;
-    const char *name;    /* of the declaration, or NULL */
-    const char *message; /* what was found, and the remedy */
-    enum status status;  /* returned if the finding refuses the deployment */
-    bool is_in_effect;   /* an earlier deployment has caused it */
-};
-
-/** A consumer that gets other keys; see app/deploy/apply/rekeying.h. */
-struct rekeying {
-    const struct declaration *declaration;
-    /* The previous keys are unknown, so the hosts that have them must first
-     * bring the partitions to one position. */
-    bool waits;
-    bool optional;             /* see key_change_is_indirect */
-    struct predecessor former; /* as the plan has read it */
-    struct owner before, held; /* zero until the consumer is held */
+    enum verdict verdict; /* see plan_excuse */
+    const char *name;     /* of the declaration, or NULL */
+    const char *message;  /* what was found, and the remedy */
+    enum status status;   /* returned if the finding refuses the deployment */
+    bool is_in_effect;    /* an earlier deployment has caused it */
 };
 
 /** The caller sets the fields before `arena`, and zeroes the rest. */
@@ -46,23 +37,28 @@ struct plan {
     struct application *app;
     struct script *script;
     enum plan_occasion occasion;
-    bool accept;        /* `reload --accept` */
+    enum release_accepts accepts;
+    /* The current release, or why it does not load. If both are NULL, the plan
+     * loads it. */
+    struct script *former;
+    const struct diag *unloaded;
+    bool is_edit;       /* by `dev`, so it is no rollback */
     const char *user;   /* in a preview: the database user, or NULL */
     enum role role;     /* whose privileges that user needs */
     bool for_status;    /* skips what depends on the hosts' own environment */
     bool skips_sources; /* the caller inspects them itself */
     const struct status_report *report; /* if the caller has read one */
+    struct type_scan *scan; /* of an earlier plan, to spare its searches */
     struct arena arena;
     bool before_migration; /* see plan_migration.h */
     table_bits absent;     /* the tables that the migration will create */
     struct state_table state;
-    /* The stored manifest. Without one, it describes the running scripts. */
+    struct script *loaded; /* `former`, if the plan owns it */
+                           /* The stored manifest. */
     struct manifest previous;
-    struct release release;
+    struct lineage lineage;
     struct moves moves;
-    struct type_scan scan;
-    struct rekeying *rekeyed; /* the consumers that get other keys */
-    size_t nrekeyed;
+    struct type_scan own_scan;
     struct finding *findings;
     size_t count;
 };
@@ -89,8 +85,8 @@ enum status plan_take(struct plan *plan, enum change change, const char *name,
 /** A NULL name matches every declaration. */
 bool plan_has(const struct plan *plan, enum change change, const char *name);
 
-/** Returns the status and message of the first finding that refuses the start
- * or the reload, or OK. diag->constraint gets its code. */
+/** Returns the status and message of the first finding that refuses the
+ * deployment, or OK. diag->constraint gets its code. */
 enum status plan_refusal(const struct plan *plan, struct diag *diag) MUST_CHECK;
 
 /** Stores `code`, unless it is NULL, in diag->constraint. The message stays as
@@ -103,19 +99,23 @@ void plan_name_refusal(struct diag *diag, const char *code);
 void plan_pack_refusal(const struct diag *diag, struct buffer *text);
 void plan_unpack_refusal(struct diag *diag);
 
-/** The constant text of a finding's code, such as "plan/uneven". */
+/** The constant text of a finding's code, such as "plan/key". */
 const char *plan_code(enum change change);
 
 /** Ends a message with " [CODE]". After statements to run, the code becomes a
  * SQL comment, so that they can still be copied to the end of the line. */
 void plan_append_code(struct buffer *text, const char *code);
 
-enum verdict plan_verdict(enum change change, enum plan_occasion occasion);
+enum verdict plan_verdict(enum change change);
 
-/** The gravest verdict of a start among the findings about a declaration. */
-enum verdict plan_start_of(const struct plan *plan, const char *name);
+/** Lets the findings from `first` on pass, because the deployment does not
+ * cause them. Only those remain that keep a host from running the scripts. */
+void plan_excuse(struct plan *plan, size_t first);
 
-/** Whether neither a start nor a reload halts, refuses or needs --accept. */
+/** The gravest verdict among the findings about a declaration. */
+enum verdict plan_verdict_of(const struct plan *plan, const char *name);
+
+/** Whether no finding halts a consumer, refuses or needs --accept. */
 bool plan_is_deployable(const struct plan *plan);
 
 extern const struct result_type plan_finding_type;
@@ -128,7 +128,7 @@ void plan_write(const struct plan *plan, size_t limit, struct buffer *json);
 const char *plan_code_of_refusal(struct text json, const char *refusal);
 
 /** Appends the items of such an array as lines of text. Returns the code of the
- * first one that a reload does not simply allow, or NULL. */
+ * first one that is not simply allowed, or NULL. */
 const char *plan_write_lines(struct text json, struct buffer *lines);
 
 #endif

@@ -49,11 +49,7 @@ static enum status inspect_removed(struct plan *plan, const char *name,
                                    struct diag *diag)
 {
     const struct text aggregate = text_of(name);
-    const int64_t newest = plan->release.newest;
-    /* Scripts without a deployed name may belong to another application. */
-    const bool own = plan->occasion == PLAN_RELOAD
-                         ? declares(plan->app->script, name)
-                         : newest > 0;
+    const bool own = lineage_declares(&plan->lineage, &plan->previous, name);
     struct event_search search = {
         .app = plan->app,
         .topic = TOPIC_EVENT_STORE,
@@ -61,13 +57,14 @@ static enum status inspect_removed(struct plan *plan, const char *name,
     struct buffer message = BUFFER_EMPTY;
     enum status status = STATUS_OK;
 
-    if (newest > 0 && release_of_name(&plan->previous, name) != newest)
+    if (!own && (plan->lineage.has_former ||
+                 lineage_is_foreign(&plan->lineage, &plan->previous, name)))
         return STATUS_OK;
     /* Scripts that were deployed before have never declared it. */
-    if (plan->release.number > 0) {
+    if (plan->lineage.was_deployed) {
         plan_add(plan, CHANGE_AGGREGATE, name,
-                 "aggregate '%s' is declared only by other scripts, so its "
-                 "commands need a host with those",
+                 "aggregate '%s' is declared only by other releases, so its "
+                 "commands fail until one is deployed",
                  name);
         return STATUS_OK;
     }

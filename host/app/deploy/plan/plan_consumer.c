@@ -1,11 +1,11 @@
 #include "app/deploy/plan/plan_consumer.h"
 
 #include "app/deploy/facts/key_change.h"
-#include "app/deploy/facts/own_code.h"
-#include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/totals.h"
 #include "app/deploy/plan/consumer_rename.h"
 #include "app/deploy/plan/plan_projection.h"
+#include "app/deploy/plan/plan_sagas.h"
+#include "app/deploy/plan/saga_ids.h"
 #include "app/deploy/plan/saga_names.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/deploy/plan/unhandled.h"
@@ -21,15 +21,10 @@ struct subject {
     struct declaration stored; /* with stored_name */
 };
 
-/* A release that stores no manifest may have deployed other scripts since. */
 static const char *previous_entry(const struct subject *s, const char *key)
 {
-    const struct manifest *previous = &s->plan->previous;
-    const char *version = manifest_get(previous, s->stored_name,
-                                       MANIFEST_VERSION);
-
-    return version != NULL && owner_allows(&s->former.owner, version)
-               ? manifest_get(previous, s->stored_name, key)
+    return s->former.version[0] != '\0'
+               ? manifest_get(&s->plan->previous, s->stored_name, key)
                : NULL;
 }
 
@@ -39,7 +34,7 @@ static void explain_strict(const struct subject *s)
     const char *previous = previous_entry(s, MANIFEST_STRICT);
     const bool strict = script_is_strict(s->plan->script);
 
-    if (s->former.owner.role != OWNER_NONE &&
+    if (s->former.version[0] != '\0' &&
         !predecessor_keeps_key_text(&s->former, s->d) &&
         strict != (previous != NULL && strcmp(previous, "true") == 0))
         plan_add(s->plan, CHANGE_KEY_CODE, s->d->name,
@@ -54,94 +49,89 @@ static void explain_strict(const struct subject *s)
 }
 
 /* Saga ids are stored, so a new function may miss the active instances. */
-static enum status warn_of_sagas(const struct subject *s, struct diag *diag)
+static enum status inspect_ids(const struct subject *s,
+                               const struct declaration *prior, bool warns,
+                               struct diag *diag)
 {
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
     int64_t active;
-    enum status status = undeclared_sagas(s->plan->app,
-                                          declaration_consumer_type(s->d),
-                                          s->stored_name, &active, diag);
+    enum status status = undeclared_sagas(
+        plan->app, declaration_consumer_type(d), s->stored_name, &active, diag);
 
-    if (active > 0)
-        plan_add(s->plan, CHANGE_SAGA_IDS, s->d->name,
-                 "%s has %s, and %lld in progress; an event "
-                 "that now gives another id misses its saga, so keep their ids "
-                 "(`moontide sagas list %s` shows them)",
+    if (status != STATUS_OK || active == 0)
+        return status;
+    if (warns)
+        plan_add(plan, CHANGE_SAGA_IDS, d->name,
+                 "%s has %s, and %lld in progress; an event that now gives "
+                 "another id misses its saga, so keep their ids (`moontide "
+                 "sagas list %s` shows them)",
                  s->title,
-                 predecessor_keeps_key_text(&s->former, s->d)
+                 predecessor_keeps_key_text(&s->former, d)
                      ? "an id function that depends on changed code or values"
                      : "a new id function",
-                 (long long)active, s->d->name);
-    return status;
+                 (long long)active, d->name);
+    if (prior == NULL && plan->former != NULL)
+        plan_add(plan, CHANGE_FORMER, d->name,
+                 "%s: its former id function needs a library that the current "
+                 "release may not load here, so the ids cannot be compared; "
+                 "set deploy.key, or run `moontide deploy --accept`",
+                 s->title);
+    return prior != NULL && !plan->for_status
+               ? saga_ids_inspect(plan, prior, d, diag)
+               : STATUS_OK;
 }
 
 static enum status inspect_key(struct subject *s, struct diag *diag)
 {
     struct plan *plan = s->plan;
     const struct declaration *d = s->d;
-    const struct key_change change = {plan->app, plan->script, d, &s->former,
-                                      plan->accept};
+    const struct key_change change = {
+        plan->app, plan->former, plan->script,
+        d,         &s->former,   plan->accepts == RELEASE_ACCEPTS_ALL};
+    const struct declaration *prior = key_change_prior(&change);
     const bool reaches = predecessor_has_other_key(&s->former, d) &&
                          predecessor_keeps_key_text(&s->former, d);
-    /* After a rename, the former scripts could not bring the partitions to one
-     * position. */
-    const bool indirect = key_change_is_indirect(&change) &&
-                          !plan_has(plan, CHANGE_RENAMED, d->name);
-    struct declaration *stored = arena_alloc(&plan->arena, sizeof(*stored));
-    bool waits = false;
+    bool differs = true;
     enum status status = key_change_detect(&change, &s->rekeys, diag);
 
-    *stored = *d;
-    stored->name = s->stored_name;
     explain_strict(s);
-    if (status == STATUS_OK && s->rekeys &&
-        (plan->occasion != PLAN_RELOAD || indirect))
-        status = runners_are_working(plan->app, stored, &waits, diag);
-    if (status == STATUS_OK && s->rekeys &&
-        !plan_has(plan, CHANGE_KEY_CODE, d->name))
-        status = warn_of_sagas(s, diag);
-    if (status == STATUS_OK && s->rekeys && !waits)
-        status = key_change_check(&change, diag);
-    if (status == STATUS_OK && s->rekeys) {
-        plan->rekeyed = arena_grow(&plan->arena, plan->rekeyed, plan->nrekeyed,
-                                   sizeof(*plan->rekeyed));
-        plan->rekeyed[plan->nrekeyed++] = (struct rekeying){
-            .declaration = stored,
-            .waits = waits,
-            .optional = indirect,
-            .former = s->former};
+    if (status == STATUS_OK && reaches && prior != NULL)
+        status = key_change_sample(&change, prior, &differs, diag);
+    if (status == STATUS_OK && s->rekeys && d->kind == DECLARATION_SAGA) {
+        plan_sagas_inspect_payloads(plan, d, s->stored_name);
+        status = inspect_ids(
+            s, prior, differs && !plan_has(plan, CHANGE_KEY_CODE, d->name),
+            diag);
     }
-    if (reaches) {
-        s->rekeys = true;
+    if (status == STATUS_OK && s->rekeys)
+        status = key_change_check(&change, diag);
+    s->rekeys |= reaches;
+    if (reaches && differs)
         plan_add(plan, CHANGE_KEY_CODE, d->name,
-                 "%s: code or values that its key depends on have changed; if "
-                 "messages get other keys, %s",
-                 s->title,
+                 "%s: code or values that its key depends on have changed, so "
+                 "messages %s other keys; %s",
+                 s->title, prior != NULL ? "get" : "may get",
                  declaration_is_projection(d)
                      ? "rebuild it"
                      : "deploy only while it has no lag");
-    }
-    if (plan->occasion != PLAN_RELOAD && (reaches || status == STATUS_REFUSED))
-        plan_add(plan, CHANGE_NOT_CHECKED, d->name,
-                 "not checked: whether the messages of '%s' keep their keys; "
-                 "only a reload has both functions to compare",
-                 d->name);
-    return plan_take(plan, indirect ? CHANGE_UNEVEN : CHANGE_KEY, d->name,
-                     status, diag);
+    return plan_take(plan, CHANGE_KEY, d->name, status, diag);
 }
 
 /* A saga cannot be rebuilt, so its retractions must match what it added. */
 static enum status check_retractions(const struct subject *s, struct diag *diag)
 {
     struct application *app = s->plan->app;
-    const struct key_change change = {app, s->plan->script, s->d, &s->former,
-                                      false};
+    const struct key_change change = {app,  s->plan->former, s->plan->script,
+                                      s->d, &s->former,      false};
     enum status status = key_change_check_undoing(&change, s->rekeys, diag);
 
     if (status != STATUS_OK || !s->d->applies_all ||
-        s->former.owner.consumer_id[0] == '\0' ||
-        owner_has_declaration_of(&s->former.owner, s->d->version))
+        s->former.consumer_id[0] == '\0' ||
+        strncmp(s->former.version, s->d->version, FINGERPRINT_VERSION_PREFIX) ==
+            0)
         return status;
-    return totals_check_sources(app, s->former.owner.consumer_id, s->d, diag);
+    return totals_check_sources(app, s->former.consumer_id, s->d, diag);
 }
 
 static enum status inspect_saga(const struct subject *s, struct diag *diag)
@@ -165,19 +155,10 @@ static void warn_of_inputs(const struct subject *s)
 
     if (previous != NULL && strcmp(previous, s->d->state_reach) != 0)
         plan_add(s->plan, CHANGE_INPUTS, s->d->name,
-                 "%s depends on a setting, a library or a source's columns or "
-                 "map that has changed, and its read models keep the earlier "
+                 "%s depends on a library that has changed, and its read "
+                 "models keep the earlier "
                  "results; if these differ, run `moontide rebuild %s`",
                  s->title, s->d->name);
-}
-
-static bool has_same_code(const struct subject *s)
-{
-    const char *version = own_code_version(previous_entry(s, OWN_CODE_KEY),
-                                           s->d, &s->plan->arena);
-
-    return predecessor_has_same_code(&s->former, s->d) ||
-           (version != NULL && owner_allows(&s->former.owner, version));
 }
 
 static void note_code(const struct subject *s)
@@ -222,22 +203,25 @@ static enum status inspect(struct subject *s, struct diag *diag)
         status = unhandled_inspect(plan, d, s->title, diag);
     if (status == STATUS_OK && declaration_is_projection(d))
         status = plan_projection_judge(&projection, diag);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && !projection.defers)
         status = inspect_key(s, diag);
     if (status == STATUS_OK && d->kind == DECLARATION_SAGA)
         status = inspect_saga(s, diag);
     db_rollback(app->db);
+    if (predecessor_is(&s->former, d))
+        plan_excuse(plan, before);
     if (status == STATUS_OK && declaration_is_projection(d))
         status = plan_projection_tables(&projection, diag);
     if (status != STATUS_OK || has_change_since(plan, before))
         return status;
-    if (s->former.owner.consumer_id[0] == '\0')
+    if (s->former.consumer_id[0] == '\0')
         plan_add(plan, CHANGE_ADDED, d->name, "%s is new, and starts at the %s",
                  s->title, d->starts_now ? "latest message" : "first message");
-    else if (!has_same_code(s))
-        note_code(s);
-    else if (declaration_is_projection(d))
+    else if (predecessor_is(&s->former, d) && declaration_is_projection(d))
         warn_of_inputs(s);
+    else if (s->former.version[0] != '\0' && !predecessor_is(&s->former, d) &&
+             !projection.keeps_code)
+        note_code(s);
     return STATUS_OK;
 }
 

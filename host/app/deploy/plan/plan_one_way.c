@@ -58,8 +58,7 @@ static enum status inspect_revision(struct plan *plan,
                  type->file, type->line, name.data, revision);
     /* An undeclared type is read as stored. New scripts may intend that. */
     if (revision < deployed && declaration_reads(d, name) &&
-        ((type != NULL && !type->any_revision) ||
-         release_goes_back(&plan->release, plan->release.newest)))
+        ((type != NULL && !type->any_revision) || plan->lineage.goes_back))
         return find_newer(plan, d, name, revision, diag);
     return STATUS_OK;
 }
@@ -85,8 +84,9 @@ static void note_applied(struct plan *plan, const struct declaration *d,
 static void note_projection(struct plan *plan, const struct declaration *d,
                             const struct formats *read)
 {
-    if (!read->known || ((d->rebuild_on_change || d->side_by_side) &&
-                         !plan_has(plan, CHANGE_TYPES, d->name)))
+    if (!read->known || d->follows_code ||
+        ((d->rebuild_on_change || d->side_by_side) &&
+         !plan_has(plan, CHANGE_TYPES, d->name)))
         return;
     for (size_t i = 0; i < d->nstored; i++)
         if (formats_get(read, d->stored[i]) == NULL)

@@ -7,6 +7,7 @@
 #include "app/deploy/facts/type_change.h"
 #include "app/rebuild/old_rows.h"
 #include "app/rebuild/projection_rename.h"
+#include "app/rebuild/rebuild_readers.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/rebuild/side_by_side_check.h"
 #include "engine/core/declared.h"
@@ -14,25 +15,33 @@
 /* `status` is polled, so its cost must not grow with the event store. */
 #define STATUS_POSITIONS 1000
 
+/* `obstacle` says why it is not rebuilt side by side, or is NULL. */
 static void add_halt(struct plan_projection *s,
-                     const struct fingerprint_change *change, const char *what)
+                     const struct fingerprint_change *change, const char *what,
+                     const char *obstacle)
 {
     const struct declaration *d = s->d;
     struct buffer text = BUFFER_EMPTY, hint = BUFFER_EMPTY;
 
     fingerprint_describe_tables(change, d->tables_file, d->name, &hint);
-    if (d->kind == DECLARATION_PROJECTION)
-        buffer_append_string(&hint, "; `rebuild --side-by-side` keeps the "
-                                    "table complete during the replay");
-    buffer_printf(
-        &text,
-        "%s would be halted with DECLARATION_CHANGED: %s changed since "
-        "its read models were derived; set on_change = \"rebuild\", or "
-        "run `moontide rebuild %s` and reload again",
-        s->title, what, d->name);
+    if (obstacle != NULL)
+        buffer_printf(&hint, "; %s", obstacle);
+    buffer_printf(&text,
+                  "%s cannot continue: %s changed since its read models were "
+                  "derived; %s `moontide rebuild %s%s these scripts",
+                  s->title, what,
+                  fingerprint_is_code_only(change)
+                      ? "set on_change = \"continue\" to apply new code only "
+                        "to later events, or run"
+                      : "set on_change = \"rebuild\", or run",
+                  d->name,
+                  s->plan->lineage.was_deployed ? " --deploy` in a folder with"
+                                                : "`, which also deploys");
     s->halt = s->plan->count;
-    plan_add(s->plan, CHANGE_DECLARATION, d->name,
-             "%s, or keep them with `moontide reload --accept`%s", text.data,
+    plan_add(s->plan, CHANGE_DECLARATION, d->name, "%s, or keep them with %s%s",
+             text.data,
+             s->plan->lineage.was_deployed ? "--accept"
+                                           : "`moontide deploy --accept`",
              buffer_text(&hint).data);
     buffer_append_text(&text, buffer_text(&hint));
     s->rebuild_only = arena_string(&s->plan->arena, buffer_text(&text));
@@ -46,7 +55,7 @@ static void withdraw_accept(const struct plan_projection *s)
     struct finding *findings = s->plan->findings;
 
     for (size_t i = s->halt; s->rebuild_only != NULL && i < s->plan->count; i++)
-        if (plan_verdict(findings[i].change, PLAN_RELOAD) == VERDICT_REFUSE)
+        if (findings[i].verdict == VERDICT_REFUSE)
             findings[s->halt].message = s->rebuild_only;
 }
 
@@ -57,67 +66,104 @@ static bool waits(const struct consumer_row *row)
            row->halt_reason == HALT_MISSING_HISTORY;
 }
 
-/* Only an operator switches back, so that an outdated host cannot. */
-static void note_switch(const struct plan_projection *s,
-                        const struct shadow *shadow)
+/* The checks of the choice need transactions of their own. */
+static enum status choose_way(const struct plan_projection *s,
+                              const struct shadow *shadow,
+                              enum side_by_side_way *way, const char **obstacle,
+                              struct diag *diag)
 {
-    if (side_by_side_is_previous(shadow, &s->stored))
-        plan_add(s->plan, CHANGE_KEPT_TABLE, s->d->name,
-                 "%s matches the table that a side-by-side rebuild has kept, "
-                 "so these scripts cannot update the live table; run `moontide "
-                 "rebuild %s --rollback` with them to switch back",
-                 s->title, s->d->name);
-    else if (s->starts_rebuild || !shadow->rollback)
-        plan_add(s->plan, CHANGE_ONE_WAY, s->d->name,
-                 "%s switches tables; after that, the previous scripts run it "
-                 "only after `moontide rebuild %s --rollback`",
-                 s->title, s->d->name);
+    struct plan *plan = s->plan;
+    enum status status;
+
+    *way = side_by_side_defers(shadow, &s->stored) ? SIDE_BY_SIDE_REPLAYS
+                                                   : SIDE_BY_SIDE_NONE;
+    if (!side_by_side_may_start(shadow, &s->stored))
+        return STATUS_OK;
+    db_rollback(plan->app->db);
+    status = side_by_side_choose(plan->app, shadow, &s->stored, way, diag);
+    if (status == STATUS_REFUSED)
+        *obstacle = arena_string(&plan->arena, text_of(diag->message));
+    else if (status != STATUS_OK)
+        return status;
+    return db_begin_read(plan->app->db, diag);
+}
+
+static enum status judge_halt(struct plan_projection *s,
+                              const struct consumer_row *row,
+                              const struct fingerprint_change *change,
+                              const char *what, const char *obstacle,
+                              struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const char *name = s->d->name;
+    enum status status;
+
+    if (row->state == CONSUMER_REBUILDING)
+        return STATUS_OK;
+    if (fingerprint_is_code_only(change)) {
+        add_halt(s, change, what, obstacle);
+        return STATUS_OK;
+    }
+    if (row->state != CONSUMER_RUNNING) {
+        plan_add(
+            plan, CHANGE_STOPPED, name,
+            "%s is %s, and %s changed since its read models were derived; it "
+            "needs `moontide rebuild %s` or `moontide resume %s --accept`",
+            s->title, consumer_state_word(row->state), what, name, name);
+        return STATUS_OK;
+    }
+    status = totals_check(plan->app, &s->stored, row, change, diag);
+    if (status == STATUS_OK)
+        add_halt(s, change, what, obstacle);
+    return plan_take(plan, CHANGE_TOTALS, name, status, diag);
 }
 
 static enum status judge_projection(struct plan_projection *s,
                                     const struct shadow *shadow,
-                                    const struct declaration *stored,
                                     struct diag *diag)
 {
     struct plan *plan = s->plan;
     const struct declaration *d = s->d;
     const struct consumer_row *row = &shadow->live;
     const struct fingerprint_change change = fingerprint_compare(
-        &row->fingerprint, &stored->fingerprint);
+        &row->fingerprint, &s->stored.fingerprint);
     const enum declared_action action = declared_decide((struct declared_case){
         .change = &change,
         .rebuild_on_change = d->rebuild_on_change && !waits(row)});
     struct buffer what = BUFFER_EMPTY;
-    enum status status = STATUS_OK;
+    const char *obstacle = NULL;
+    enum side_by_side_way way;
+    enum status status = choose_way(s, shadow, &way, &obstacle, diag);
 
+    if (status != STATUS_OK)
+        return status;
     fingerprint_describe(&change, &what);
-    if (side_by_side_defers(shadow, stored)) {
-        s->starts_rebuild = shadow->phase != SHADOW_BUILDING &&
-                            !side_by_side_is_previous(shadow, stored);
-        if (!side_by_side_is_previous(shadow, stored))
-            plan_add(plan, CHANGE_SIDE_BY_SIDE, d->name,
-                     "%s is rebuilt side by side: %s changed", s->title,
-                     what.data);
-        if (change.verdict == FINGERPRINT_CHANGED)
-            note_switch(s, shadow);
+    s->keeps_code = change.verdict == FINGERPRINT_EQUAL;
+    s->defers |= way != SIDE_BY_SIDE_NONE;
+    if (way == SIDE_BY_SIDE_RETURNS) {
+        plan_add(plan, CHANGE_KEPT_TABLE, d->name,
+                 "%s returns to the table that its last rebuild has kept",
+                 s->title);
+    } else if (way == SIDE_BY_SIDE_REPLAYS) {
+        s->starts_rebuild = side_by_side_may_start(shadow, &s->stored);
+        plan_add(plan, CHANGE_SIDE_BY_SIDE, d->name,
+                 "%s is rebuilt side by side: %s changed", s->title,
+                 what.len > 0 ? what.data : "its code");
     } else if (action == DECLARED_REBUILDING) {
         s->starts_rebuild = true;
         plan_add(plan, CHANGE_REBUILD, d->name,
                  "%s is rebuilt because of on_change: %s changed", s->title,
                  what.data);
-    } else if (action == DECLARED_HALTED && row->state == CONSUMER_RUNNING) {
-        status = totals_check(plan->app, stored, row, &change, diag);
-        if (status == STATUS_OK)
-            add_halt(s, &change, what.data);
-        status = plan_take(plan, CHANGE_TOTALS, d->name, status, diag);
-    } else if (action == DECLARED_HALTED && row->state != CONSUMER_REBUILDING) {
-        plan_add(
-            plan, CHANGE_STOPPED, d->name,
-            "%s is %s, and %s changed since its read models were derived; it "
-            "needs `moontide rebuild %s` or `moontide resume %s --accept`",
-            s->title, consumer_state_word(row->state), what.data, d->name,
-            d->name);
+    } else if (action == DECLARED_HALTED) {
+        status = judge_halt(s, row, &change, what.data, obstacle, diag);
     }
+    /* A restarting host may have other values than the host that builds. */
+    if (way == SIDE_BY_SIDE_NONE && shadow->phase == SHADOW_BUILDING &&
+        !shadow_matches(shadow, &d->fingerprint) && !plan->lineage.is_current)
+        plan_add(plan, CHANGE_ABANDONED, d->name,
+                 "%s is no longer rebuilt side by side, because that rebuild "
+                 "belongs to other scripts",
+                 s->title);
     buffer_free(&what);
     return status;
 }
@@ -154,8 +200,7 @@ static enum status inspect_types(struct plan_projection *s,
     enum status status = STATUS_OK;
 
     if (shadow->phase == SHADOW_SWITCHING ||
-        (defers && (shadow->phase == SHADOW_BUILDING ||
-                    side_by_side_is_previous(shadow, &s->stored))))
+        (defers && shadow->phase == SHADOW_BUILDING))
         return STATUS_OK;
     if (s->d->rebuild_on_change || defers) {
         if (registry_verdict(&shadow->live, &s->stored.fingerprint) ==
@@ -171,7 +216,7 @@ static enum status inspect_types(struct plan_projection *s,
                !added_sources_repeat(&change, s->plan->script)) {
         return allow_sources(s, &shadow->live, &before, diag);
     }
-    status = type_change_find_conflict(&change, &shadow->live, &s->plan->scan,
+    status = type_change_find_conflict(&change, &shadow->live, s->plan->scan,
                                        &before, &conflict, diag);
     s->undecided = status == STATUS_OK && conflict == TYPE_SCAN_UNKNOWN;
     if (s->undecided)
@@ -208,7 +253,7 @@ enum status plan_projection_judge(struct plan_projection *s, struct diag *diag)
     s->defers = shadow.phase == SHADOW_SWITCHING ||
                 side_by_side_defers(&shadow, &s->stored);
     if (status == STATUS_OK && !s->undecided)
-        status = judge_projection(s, &shadow, &s->stored, diag);
+        status = judge_projection(s, &shadow, diag);
     shadow_free(&shadow);
     return status;
 }
@@ -219,11 +264,17 @@ static enum status check_rebuild(const struct plan_projection *s,
 {
     struct application *app = s->plan->app;
     const struct declaration *d = &s->stored;
-    enum status status = s->defers ? side_by_side_check_plan(app, d, diag)
-                                   : rebuild_run_check(app, d, false, diag);
+    enum status status = STATUS_OK;
 
+    if (!s->defers)
+        status = rebuild_run_check(app, d, false, diag);
+    else if (!d->follows_code) /* choose_way has checked the default */
+        status = side_by_side_check_plan(app, d, false, diag);
+    if (status == STATUS_OK)
+        status = rebuild_readers_check(app, s->plan->script, s->d, diag);
     if (status == STATUS_REFUSED)
-        diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
+        diag_wrap(diag, "%s:%d%s", d->file, d->line,
+                  d->follows_code ? "" : ": on_change");
     return status;
 }
 
@@ -245,8 +296,8 @@ enum status plan_projection_tables(const struct plan_projection *s,
         !found.renamed && !s->defers) {
         change = CHANGE_TABLE;
         status = table_change_inspect(
-            plan->app, plan->occasion == PLAN_RELOAD ? plan->app->script : NULL,
-            d, &creates, diag);
+            plan->app, plan->lineage.is_current ? NULL : plan->former, d,
+            &creates, diag);
     }
     if (status == STATUS_CONFIG)
         diag_wrap(diag, "%s:%d", d->file, d->line);
@@ -305,12 +356,15 @@ enum status plan_projection_begin(struct plan *plan, struct diag *diag)
     const size_t findings = plan->count;
     enum status status = STATUS_OK;
 
+    if (plan->scan == NULL)
+        plan->scan = &plan->own_scan;
+    plan->scan->app = plan->app;
     /* This pass only collects the questions, so its findings are dropped. */
-    plan->scan = (struct type_scan){.app = plan->app, .arena = &plan->arena};
+    plan->scan->limit = 0;
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (may_have_other_types(plan, &list[i]))
             status = judge_alone(plan, &list[i], diag);
     plan->count = findings;
-    plan->scan.limit = plan->for_status ? STATUS_POSITIONS : INT64_MAX;
+    plan->scan->limit = plan->for_status ? STATUS_POSITIONS : INT64_MAX;
     return status;
 }

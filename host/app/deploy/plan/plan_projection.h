@@ -16,7 +16,8 @@ struct plan_projection {
     struct declaration stored; /* see projection_rename_stored */
     bool defers;               /* see side_by_side_defers */
     bool starts_rebuild;
-    bool undecided; /* the scan has reached its limit */
+    bool keeps_code; /* its stored code is the declared one */
+    bool undecided;  /* the scan has reached its limit */
     /* The index of its CHANGE_DECLARATION, and that message without --accept.
      */
     size_t halt;
@@ -28,7 +29,8 @@ struct plan_projection {
 enum status plan_projection_begin(struct plan *plan,
                                   struct diag *diag) MUST_CHECK;
 
-/** Adds the findings about the declaration, in the caller's transaction. For
+/** Adds the findings about the declaration, in the caller's reading
+ * transaction, which it may renew. For
  * `status`, CHANGE_NOT_CHECKED replaces a long scan. */
 enum status plan_projection_judge(struct plan_projection *s,
                                   struct diag *diag) MUST_CHECK;

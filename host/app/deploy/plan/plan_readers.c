@@ -5,7 +5,6 @@
 struct rebuilt {
     struct plan *plan;
     const char *name;
-    bool side_by_side;
 };
 
 static void warn(void *arg, const struct declaration *reader,
@@ -18,11 +17,12 @@ static void warn(void *arg, const struct declaration *reader,
         buffer_printf(&path, ", through projection '%s'", source);
     plan_add(r->plan, CHANGE_PAST_EVENTS, r->name,
              "%s:%d: %s '%s' will act again on each state that the rebuild of "
-             "'%s' %s%s; if its effects must not repeat, run `moontide pause "
-             "%s` first",
+             "'%s' changes%s%s",
              reader->file, reader->line, declaration_kind_word(reader->kind),
-             reader->name, r->name, r->side_by_side ? "changes" : "replays",
-             buffer_text(&path).data, reader->name);
+             reader->name, r->name, buffer_text(&path).data,
+             reader->kind != DECLARATION_ROUTE
+                 ? "; on_rebuild = \"ignore\" prevents that"
+                 : "");
     buffer_free(&path);
 }
 
@@ -34,10 +34,11 @@ enum status plan_readers(struct plan *plan, struct diag *diag)
     (void)diag;
     for (size_t i = 0; !plan->for_status && i < count; i++) {
         const char *name = list[i].name;
-        struct rebuilt r = {plan, name,
-                            plan_has(plan, CHANGE_SIDE_BY_SIDE, name)};
+        struct rebuilt r = {plan, name};
 
-        if (r.side_by_side || plan_has(plan, CHANGE_REBUILD, name) ||
+        if (plan_has(plan, CHANGE_SIDE_BY_SIDE, name) ||
+            plan_has(plan, CHANGE_KEPT_TABLE, name) ||
+            plan_has(plan, CHANGE_REBUILD, name) ||
             plan_has(plan, CHANGE_UNSUBSCRIBED, name))
             rebuild_readers_each(plan->script, name, warn, &r);
     }

@@ -3,7 +3,6 @@
 #include "app/deploy/facts/event_search.h"
 #include "app/deploy/facts/formats.h"
 #include "app/deploy/facts/progress.h"
-#include "app/deploy/plan/saga_ids.h"
 #include "model/saga/saga_steps.h"
 
 /* The stored types that start a saga, directly or after an upcast step. */
@@ -44,8 +43,8 @@ static enum status warn_of_past(struct plan *plan, const struct declaration *d,
     return status;
 }
 
-static void warn_of_member(struct plan *plan, const struct declaration *d,
-                           const char *stored_name)
+void plan_sagas_inspect_payloads(struct plan *plan, const struct declaration *d,
+                                 const char *stored_name)
 {
     const struct formats members = formats_read(
         &plan->previous, stored_name, FORMATS_ID_MEMBERS, &plan->arena);
@@ -79,14 +78,6 @@ static enum status inspect(struct plan *plan, const struct declaration *d,
 
     for (size_t i = 0; status == STATUS_OK && searches && i < d->nsources; i++)
         status = warn_of_past(plan, declaration_source(d, i), diag);
-    for (size_t i = 0; status == STATUS_OK && i < plan->nrekeyed; i++) {
-        const struct declaration *stored = plan->rekeyed[i].declaration;
-
-        if (stored->index != d->index)
-            continue;
-        warn_of_member(plan, d, stored->name);
-        status = saga_ids_inspect(plan, d, stored->name, diag);
-    }
     return status;
 }
 

@@ -10,4 +10,9 @@
 /** Adds its findings. No transaction may be open. */
 enum status plan_sagas(struct plan *plan, struct diag *diag) MUST_CHECK;
 
+/** For a saga with another id function. */
+void plan_sagas_inspect_payloads(struct plan *plan,
+                                 const struct declaration *declaration,
+                                 const char *stored_name);
+
 #endif

@@ -6,9 +6,8 @@
 #include "model/handler_unit.h"
 #include "model/saga/saga_instance.h"
 
-/* The comparison ends at either limit. */
-#define RECENT_EVENTS    2000
-#define RECENT_POSITIONS 100000
+/* The comparison ends after this many events, if all have kept their ids. */
+#define RECENT_EVENTS 2000
 
 struct comparison {
     struct plan *plan;
@@ -18,6 +17,10 @@ struct comparison {
     struct map positions;
     struct saga_instance *lost;
     size_t nlost;
+    struct arena arena; /* of the lost ids */
+    bool differs, stranded;
+    enum status status;
+    struct diag *diag;
 };
 
 struct ids {
@@ -71,13 +74,45 @@ static bool reaches(const struct ids *ids, struct text saga, bool strict)
     return false;
 }
 
+/* The finding names no id, because a refusal is stored and ids may be personal.
+ */
+static void report_active(struct comparison *c)
+{
+    struct application *app = c->plan->app;
+    const struct declaration *d = c->next;
+    struct saga_instances instances;
+
+    saga_instances_init(&instances, c->running->name, &app->settings->names);
+    if (c->nlost > 0)
+        c->status = saga_instances_load(&instances, app->db, c->lost, c->nlost,
+                                        &c->arena, c->diag);
+    for (size_t i = 0; c->status == STATUS_OK && !c->stranded && i < c->nlost;
+         i++) {
+        c->stranded = c->lost[i].stored && !c->lost[i].completed;
+        if (c->stranded)
+            plan_add(
+                c->plan, CHANGE_STRANDED, d->name,
+                "%s:%d: the id function of saga '%s' now gives another id to "
+                "an event of an active saga, at position %lld of %s, so later "
+                "events would miss that saga; keep the ids of active sagas, or "
+                "abandon them with `moontide deploy --accept`",
+                d->file, d->line, d->name,
+                (long long)map_get(&c->positions, c->lost[i].saga_id),
+                d->source);
+    }
+    map_clear(&c->positions);
+    arena_reset(&c->arena);
+    c->lost = NULL;
+    c->nlost = 0;
+}
+
+/* Once an id differs, an active saga of any age may be affected. */
 static bool compare(void *arg, const struct message *event)
 {
     struct comparison *c = arg;
     struct plan *plan = c->plan;
-    const struct ids was = ids_of(plan->app->script, c->running, event,
-                                  &plan->arena);
-    const struct ids now = ids_of(plan->script, c->next, event, &plan->arena);
+    const struct ids was = ids_of(plan->former, c->running, event, &c->arena);
+    const struct ids now = ids_of(plan->script, c->next, event, &c->arena);
 
     for (size_t i = 0; now.count > 0 && i < was.count; i++) {
         bool added = false;
@@ -86,38 +121,14 @@ static bool compare(void *arg, const struct message *event)
             (void)map_put(&c->positions, was.items[i], event->position, &added);
         if (!added)
             continue;
-        c->lost = arena_grow(&plan->arena, c->lost, c->nlost, sizeof(*c->lost));
+        c->differs = true;
+        c->lost = arena_grow(&c->arena, c->lost, c->nlost, sizeof(*c->lost));
         c->lost[c->nlost++] = (struct saga_instance){.saga_id = was.items[i]};
     }
-    return ++c->events == RECENT_EVENTS;
-}
-
-/* The finding names no id, because a refusal is stored and ids may be personal.
- */
-static enum status report_active(const struct comparison *c, struct diag *diag)
-{
-    struct application *app = c->plan->app;
-    const struct declaration *d = c->next;
-    struct saga_instances instances;
-    enum status status;
-
-    saga_instances_init(&instances, c->running->name, &app->settings->names);
-    status = saga_instances_load(&instances, app->db, c->lost, c->nlost,
-                                 &c->plan->arena, diag);
-    for (size_t i = 0; status == STATUS_OK && i < c->nlost; i++) {
-        if (!c->lost[i].stored || c->lost[i].completed)
-            continue;
-        plan_add(c->plan, CHANGE_STRANDED, d->name,
-                 "%s:%d: the id function of saga '%s' now gives another id to "
-                 "an event of an active saga, at position %lld of %s, so later "
-                 "events would miss that saga; keep the ids of active sagas, "
-                 "or abandon them with `moontide reload --accept`",
-                 d->file, d->line, d->name,
-                 (long long)map_get(&c->positions, c->lost[i].saga_id),
-                 d->source);
-        break;
-    }
-    return status;
+    if (++c->events % RECENT_EVENTS != 0)
+        return false;
+    report_active(c);
+    return !c->differs || c->stranded || c->status != STATUS_OK;
 }
 
 static enum status inspect_source(struct plan *plan,
@@ -125,7 +136,8 @@ static enum status inspect_source(struct plan *plan,
                                   const struct declaration *next,
                                   struct diag *diag)
 {
-    struct comparison c = {.plan = plan, .running = running, .next = next};
+    struct comparison c = {
+        .plan = plan, .running = running, .next = next, .diag = diag};
     struct event_search search = {.app = plan->app,
                                   .topic = next->source,
                                   .filter = declaration_filter(running),
@@ -137,30 +149,20 @@ static enum status inspect_source(struct plan *plan,
         !progress_can_search(next->source))
         return STATUS_OK;
     search.filter.firsts |= declaration_filter(next).firsts;
-    status = db_begin_read(plan->app->db, diag);
-    if (status == STATUS_OK)
-        status = event_search_latest(&search, RECENT_POSITIONS, diag);
-    if (status == STATUS_OK && c.nlost > 0)
-        status = report_active(&c, diag);
-    db_rollback(plan->app->db);
+    status = event_search_latest(&search, EVENT_SEARCH_ALL, diag);
+    if (status == STATUS_OK && search.found == 0)
+        report_active(&c);
     map_free(&c.positions);
-    return status;
+    arena_free(&c.arena);
+    return status == STATUS_OK ? c.status : status;
 }
 
-enum status saga_ids_inspect(struct plan *plan, const struct declaration *d,
-                             const char *stored_name, struct diag *diag)
+enum status saga_ids_inspect(struct plan *plan,
+                             const struct declaration *running,
+                             const struct declaration *d, struct diag *diag)
 {
-    size_t count;
-    const struct declaration *list = script_declarations(plan->app->script,
-                                                         &count),
-                             *running = NULL;
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; i < count; i++)
-        if (list[i].kind == d->kind && strcmp(list[i].name, stored_name) == 0)
-            running = &list[i];
-    if (plan->occasion != PLAN_RELOAD || running == NULL)
-        return STATUS_OK;
     for (size_t i = 0; i < running->nsources; i++)
         for (size_t k = 0; status == STATUS_OK && k < d->nsources; k++)
             status = inspect_source(plan, declaration_source(running, i),

@@ -1,5 +1,5 @@
 /*
- * Saga ids -- runs a saga's running and new `id` functions on recent events.
+ * Saga ids -- runs a saga's running and new `id` functions on stored events.
  *
  * An active saga is stranded if one of its events gets another id: after
  * "O-1" becomes "o-1", no reply finds it. An old event that gets no id proves
@@ -10,10 +10,10 @@
 
 #include "app/deploy/plan/plan.h"
 
-/** Only a reload has both functions. No transaction may be open. */
+/** In the caller's transaction. `running` is `d` in plan->former. */
 enum status saga_ids_inspect(struct plan *plan,
-                             const struct declaration *declaration,
-                             const char *stored_name,
+                             const struct declaration *running,
+                             const struct declaration *d,
                              struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,32 +1,48 @@
 #include "app/deploy/plan/saga_names.h"
 
-#include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/formats.h"
 #include "app/deploy/facts/removed_deadlines.h"
-#include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/facts/step_order.h"
 #include "app/deploy/plan/undeclared.h"
 #include "model/saga/saga_association_store.h"
+#include "model/saga/saga_declared.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
 
+/* Waiting work loses nothing, so it must not prevent a rollback. */
+static enum change unless_rollback(const struct saga_names *s,
+                                   enum change change)
+{
+    return s->plan->lineage.goes_back ? CHANGE_UNHANDLED : change;
+}
+
+static bool removes_step(const struct saga_names *s)
+{
+    const struct formats steps = formats_read(
+        &s->plan->previous, s->stored->name, FORMATS_STEPS, &s->plan->arena);
+    size_t kept = 0;
+
+    for (size_t i = 0; i < s->stored->nsteps; i++)
+        kept += formats_get(&steps, s->stored->steps[i].name) != NULL;
+    return !steps.known || 2 * kept < steps.count;
+}
+
 static enum status check_steps(const struct saga_names *s, struct diag *diag)
 {
     struct plan *plan = s->plan;
-    struct saga_declared steps = removed_steps_of(
-        plan->app, s->stored,
-        removed_steps_are_suspended(&plan->release, &plan->previous, s->former,
-                                    s->stored));
+    struct saga_declared steps = {.db = plan->app->db,
+                                  .names = &plan->app->settings->names,
+                                  .declaration = s->stored};
     enum status status = saga_declared_inspect(&steps, diag);
 
     if (steps.missing.len > 0)
         plan_add(plan, CHANGE_STEP, s->name, "%s would stall: %s", s->title,
                  steps.missing.data);
-    else if (steps.suspends && steps.suspended.len > 0)
-        plan_add(plan, CHANGE_STRANDED, s->name, "%s: %s", s->title,
-                 steps.suspended.data);
+    else if (steps.suspended.len > 0 && removes_step(s))
+        plan_add(plan, unless_rollback(s, CHANGE_STRANDED), s->name, "%s: %s",
+                 s->title, steps.suspended.data);
     saga_declared_free(&steps);
     return status;
 }
@@ -118,7 +134,7 @@ static enum status check_replies(const struct saga_names *s, struct diag *diag)
                      "' no longer accepts the reply '" TEXT_FORMAT
                      "', which %" PRId64
                      " %s; keep the step as it was until the replies have "
-                     "arrived, or drop them with `moontide reload --accept`",
+                     "arrived, or drop them with `moontide deploy --accept`",
                      s->title, TEXT_ARGS(pairs[i]), TEXT_ARGS(pairs[i + 1]),
                      awaiting, awaiting == 1 ? "saga awaits" : "sagas await");
         else if (status == STATUS_OK && active > 0)
@@ -208,50 +224,37 @@ static enum status count_deadlines(const struct saga_names *s,
     return status;
 }
 
-/* Only the rollback itself needs --accept, and not each later reload. */
-static enum status check_suspended(const struct saga_names *s, bool is_rollback,
+/* Only the removal itself needs --accept, and not each later deployment. */
+static enum status check_deadlines(const struct saga_names *s,
                                    struct diag *diag)
 {
     struct plan *plan = s->plan;
     const struct removed_deadlines removed = removed_deadlines_of(
-        &plan->previous, s->stored, is_rollback, &plan->arena);
+        &plan->previous, s->stored, &plan->arena);
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < removed.count; i++) {
         const bool earlier = i < removed.nearlier;
+        const enum change change = earlier
+                                       ? CHANGE_UNHANDLED
+                                       : unless_rollback(s, CHANGE_DEADLINE);
         int64_t count = 0;
 
         status = count_deadlines(s, removed.names[i], &count, diag);
         if (count == 0)
             continue;
-        plan_add(
-            plan, earlier ? CHANGE_UNHANDLED : CHANGE_DEADLINE, s->name,
-            "%s has %" PRId64 " waiting deadline%s called '" TEXT_FORMAT
-            "', which only later scripts handle; such deadlines wait until the "
-            "handler returns%s",
-            s->title, count, count == 1 ? "" : "s", TEXT_ARGS(removed.names[i]),
-            earlier ? ""
-                    : "; go back with a restart or `moontide reload --accept`");
+        plan_add(plan, change, s->name,
+                 "%s has %" PRId64 " waiting deadline%s called '" TEXT_FORMAT
+                 "', but no longer a handler for that name; such deadlines "
+                 "wait until the "
+                 "handler returns, or until `moontide deadlines delete`%s",
+                 s->title, count, count == 1 ? "" : "s",
+                 TEXT_ARGS(removed.names[i]),
+                 change == CHANGE_DEADLINE ? "; to remove the handler anyway, "
+                                             "run `moontide deploy --accept`"
+                                           : "");
         plan->findings[plan->count - 1].is_in_effect = earlier;
     }
-    return status;
-}
-
-static enum status check_deadlines(const struct saga_names *s,
-                                   struct diag *diag)
-{
-    struct application *app = s->plan->app;
-    size_t count;
-    const struct text *names = manifest_list_read(s->deadlines, &s->plan->arena,
-                                                  &count);
-    const bool is_rollback = dropped_types_by_rollback(&s->plan->release,
-                                                       s->former, s->stored);
-    enum status status = check_suspended(s, is_rollback, diag);
-
-    for (size_t i = 0; status == STATUS_OK && !is_rollback && i < count; i++)
-        status = plan_take(
-            s->plan, CHANGE_DEADLINE, s->name,
-            saga_declared_deadline(app->db, s->stored, names[i], diag), diag);
     return status;
 }
 

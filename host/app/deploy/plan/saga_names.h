@@ -11,8 +11,8 @@ struct saga_names {
     struct plan *plan;
     const char *name, *title;         /* of the findings */
     const struct declaration *stored; /* under the name of its instances */
-    const char *deadlines; /* MANIFEST_DEADLINES of the owner, or NULL */
-    const char *replies;   /* MANIFEST_REPLIES of the owner, or NULL */
+    const char *deadlines; /* MANIFEST_DEADLINES of the predecessor, or NULL */
+    const char *replies;   /* MANIFEST_REPLIES of the predecessor, or NULL */
     const struct predecessor *former;
 };
 

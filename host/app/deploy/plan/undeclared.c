@@ -76,7 +76,8 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     const char *name = arena_string(arena, db_get_text(row, 2));
 
     (void)diag;
-    if (is_declared(list->plan, name))
+    if (is_declared(list->plan, name) ||
+        lineage_is_foreign(&list->plan->lineage, &list->plan->previous, name))
         return STATUS_OK;
     list->items = arena_grow(arena, list->items, list->count,
                              sizeof(*list->items));
@@ -107,8 +108,8 @@ enum status undeclared_inspect(struct plan *plan, struct diag *diag)
         buffer_clear(&remedy);
         undeclared_remedy(one->type, one->name, sagas, &remedy);
         plan_add(plan, CHANGE_REMOVED, one->name,
-                 "%s '%s' is registered in the database, but no script of this "
-                 "host declares it: it does not run here%s",
+                 "%s '%s' is registered in the database, but no script "
+                 "declares it: it does not run%s",
                  one->type, one->name, remedy.data);
     }
     db_rollback(app->db);

@@ -1,205 +1,171 @@
 #include "app/deploy/plan/unhandled.h"
 
-#include "app/deploy/facts/dropped_types.h"
-#include "app/deploy/facts/progress.h"
-#include "app/deploy/plan/returning.h"
-#include "engine/rows/missed_range.h"
+#include "app/deploy/plan/stored_moves.h"
 
-/* A range can grow without limit, so only `moontide plan` searches more than
- * this many of its positions. */
-#define SEARCHED_POSITIONS 1000
+#define SEARCHED_POSITIONS 1000 /* a range can grow without limit */
 
-static int64_t span_of(const struct plan *plan)
+enum status unhandled_find(const struct plan *plan,
+                           const struct progress *progress,
+                           const struct missed_range *r, bool whole,
+                           struct unhandled *found, struct diag *diag)
 {
-    return plan->occasion == PLAN_PREVIEW && !plan->for_status
-               ? INT64_MAX
-               : SEARCHED_POSITIONS;
-}
+    const struct checkpoints *left = &r->left.at, *returned = &r->returned.at;
+    const bool exact = r->left.key == MISSED_STREAM_KEY;
+    const bool paired = r->left.key == r->returned.key &&
+                        r->left.key != MISSED_UNKNOWN_KEY &&
+                        left->partitions == returned->partitions;
+    struct progress s = *progress;
+    int64_t searched = INT64_MAX - 1;
+    enum status status = STATUS_OK;
 
-/* Finds the first position up to `upto` that may hold a missed event. */
-static enum status find_first(const struct progress *s,
-                              const struct missed_range *r, int64_t upto,
-                              int64_t *first, struct diag *diag)
-{
-    struct progress left = *s;
-    int64_t unread = 0;
-    enum status status = progress_find(s, &r->type, 1, PROGRESS_ALL, r->after,
-                                       upto, first, diag);
+    whole |= plan->occasion == PLAN_PREVIEW && !plan->for_status;
+    if (!whole)
+        searched = checkpoints_lowest(left) + SEARCHED_POSITIONS;
+    s.own_key = !exact;
+    *found = (struct unhandled){INT64_MAX, checkpoints_highest(returned),
+                                false};
+    for (int p = 0; status == STATUS_OK && p < left->partitions; p++) {
+        const int64_t end = paired ? returned->position[p] : found->upto;
+        const int64_t upto = end < searched ? end : searched;
+        int64_t first;
 
-    if (status != STATUS_OK || *first > upto || r->phase == MISSED_INEXACT ||
-        *first > checkpoints_highest(&r->left.at))
-        return status;
-    left.checkpoints = r->left.at;
-    left.own_key = r->left.key != MISSED_STREAM_KEY;
-    status = progress_find_unread(&left, r->type, upto, &unread, diag);
-    *first = unread > *first ? unread : *first;
-    return status;
-}
-
-static void write_remedy(const struct declaration *d, bool exact, int64_t first,
-                         struct buffer *text)
-{
-    if (exact) {
-        buffer_append_string(
-            text,
-            "they become dead letters when it runs with the handler again");
-        return;
-    }
-    buffer_append_string(
-        text, "deploy the handler, and then write those events again");
-    if (d->kind != DECLARATION_SAGA)
-        buffer_printf(
-            text,
-            ", or pause it, run `moontide seek %s %lld%s%s` and resume it, "
-            "which also repeats its other events since then",
-            d->name, (long long)first - 1, d->nsources > 1 ? " --source " : "",
-            d->nsources > 1 ? d->source : "");
-    buffer_append_string(
-        text, "; deploying with `moontide reload --accept` ends this warning");
-}
-
-static enum status report_range(struct plan *plan, const struct progress *s,
-                                const struct missed_range *r, const char *title,
-                                struct diag *diag)
-{
-    const int64_t upto = r->upto == MISSED_NO_END
-                             ? checkpoints_highest(&s->checkpoints)
-                             : r->upto;
-    const bool whole = upto - r->after <= span_of(plan);
-    const int64_t searched = whole ? upto : r->after + SEARCHED_POSITIONS;
-    struct buffer remedy = BUFFER_EMPTY;
-    int64_t first;
-    enum status status = find_first(s, r, searched, &first, diag);
-
-    if (status != STATUS_OK || first > upto)
-        return status;
-    write_remedy(s->d, r->phase != MISSED_INEXACT, first, &remedy);
-    plan_add(plan, CHANGE_UNHANDLED, s->d->name,
-             "%s %s passed events of type '%s' without a handler%s, "
-             "between positions %lld and %lld of %s%s; %s",
-             title,
-             first <= searched && progress_can_search(s->d->source) &&
-                     !missed_range_is_wildcard(r)
-                 ? "has"
-                 : "may have",
-             r->type.data,
-             missed_range_is_ordinary(r) ? "" : " after a rollback",
-             (long long)first, (long long)upto, s->d->source,
-             first > searched ? " (`moontide plan` searches for them)" : "",
-             remedy.data);
-    plan->findings[plan->count - 1].is_in_effect = true;
-    buffer_free(&remedy);
-    return STATUS_OK;
-}
-
-/* Reports the source's ranges. Sets *waiting if it has unread events of a
- * dropped type. */
-static enum status inspect_source(struct plan *plan, const struct party *p,
-                                  size_t source, const char *title,
-                                  bool *waiting, struct diag *diag)
-{
-    const struct moves *m = &plan->moves;
-    struct progress s = {.app = plan->app,
-                         .d = declaration_source(p->d, source),
-                         .own_key = p->former.own_key};
-    const struct aggregate_set declared = scope_declared(p->d, s.d->source);
-    struct aggregate_set searched = declared;
-    struct missed_ranges ranges = {&plan->state, &p->row, s.d->source,
-                                   .arena = m->arena};
-    enum status status = missed_ranges_read_all(&ranges, diag);
-
-    s.aggregates = &searched;
-    if (status == STATUS_OK && ranges.count > 0)
-        status = progress_read(&s, p->row.id, m->arena, diag);
-    if (status == STATUS_OK)
-        status = returning_inspect(plan, p, &s, &ranges, span_of(plan), title,
-                                   diag);
-    for (size_t i = 0; status == STATUS_OK && i < ranges.count; i++) {
-        struct missed_range *r = &ranges.list[i];
-
-        /* Removing a handler is ordinary, and no cause for a warning. */
-        if ((r->phase == MISSED_OPEN && missed_range_is_ordinary(r)) ||
-            (r->deferred && p->former.owner.role == OWNER_ANY))
+        if (end <= left->position[p])
             continue;
-        if (r->deferred ||
-            dropped_types_only_warns(&p->former, r, s.d->source, m->arena))
-            r->phase = MISSED_INEXACT;
-        searched = aggregate_set_both(declared, r->aggregates, m->arena);
-        status = report_range(plan, &s, r, title, diag);
-    }
-    for (size_t t = 0; status == STATUS_OK && t < p->former.ntypes; t++) {
-        int64_t first = INT64_MAX;
-
-        searched = aggregate_set_both(
-            declared,
-            dropped_types_aggregates(m, p, p->former.types[t], s.d->source),
-            m->arena);
-        if (aggregate_set_is_empty(searched))
+        status = progress_find_in(&s, r->events, p, left->position[p],
+                                  upto < found->first ? upto : found->first,
+                                  &first, diag);
+        if (first > end || first >= found->first)
             continue;
-        if (!s.subscribed)
-            status = progress_read(&s, p->row.id, m->arena, diag);
-        /* Without a host, the mark stays below the latest events. */
-        if (status == STATUS_OK)
-            status = progress_find_unread(&s, p->former.types[t], s.mark.end,
-                                          &first, diag);
-        *waiting |= first <= s.mark.end;
+        found->first = first;
+        found->is_certain = first <= upto && progress_can_search(s.d->source);
     }
     return status;
 }
 
-static const struct party *party_of(const struct moves *m,
-                                    const struct declaration *d)
+/* The events of a range that this deployment opens, and no consumer takes. */
+static struct event_sets dropped_of(const struct moves *m,
+                                    const struct reader *r,
+                                    const struct missed_range *range)
 {
-    for (size_t i = 0; i < m->nparties; i++)
-        if (m->parties[i].d == d)
-            return &m->parties[i];
-    return NULL;
+    struct event_sets rest = {.count = 0};
+
+    if (range->is_new)
+        rest = event_set_minus(range->events, r->after, m->arena);
+    for (size_t i = 0; i < m->count; i++)
+        if (m->list[i].from == r)
+            event_sets_remove(&rest, m->list[i].events, m->arena);
+    return rest;
 }
 
 const char *unhandled_types(struct plan *plan, const struct declaration *d)
 {
-    const struct party *p = party_of(&plan->moves, d);
-    struct buffer list = BUFFER_EMPTY;
-    const char *kept;
+    const struct moves *m = &plan->moves;
+    struct event_set all = {.types.except = true}; /* those that it keeps */
 
-    for (size_t t = 0; p != NULL && t < p->former.ntypes; t++)
-        if (dropped_types_include(&plan->moves, p, p->former.types[t]))
-            buffer_printf(&list, "%s'" TEXT_FORMAT "'",
-                          list.len > 0 ? ", " : "",
-                          TEXT_ARGS(p->former.types[t]));
-    kept = arena_string(&plan->arena, buffer_text(&list));
-    buffer_free(&list);
-    return kept;
+    for (size_t i = 0; i < m->nreaders; i++) {
+        const struct reader *r = &m->readers[i];
+
+        for (size_t k = 0; r->party->d == d && k < r->ranges.count; k++) {
+            const struct event_sets rest = dropped_of(m, r, &r->ranges.list[k]);
+
+            for (size_t s = 0; s < rest.count; s++)
+                all.types = aggregate_set_minus(all.types, rest.list[s].types,
+                                                m->arena);
+        }
+    }
+    all.types.except = !all.types.except;
+    return event_set_describe(all, m->arena);
+}
+
+/* For a time, `status` shows what a handler's removal has caused. */
+static enum status note_passed(struct plan *plan, const struct reader *r,
+                               const struct progress *s,
+                               struct missed_range range, const char *title,
+                               struct diag *diag)
+{
+    struct unhandled found;
+    enum status status;
+
+    if (range.phase == MISSED_OPEN)
+        range.returned = r->at;
+    status = unhandled_find(plan, s, &range, false, &found, diag);
+    if (status != STATUS_OK || found.first > found.upto)
+        return status;
+    plan_add(plan, CHANGE_UNHANDLED, s->d->name,
+             "%s %s passed events of type %s without a handler, between "
+             "positions %lld and %lld of %s; they become dead letters when it "
+             "runs with the handler again",
+             title, found.is_certain ? "has" : "may have",
+             event_set_describe(range.events, &plan->arena),
+             (long long)found.first, (long long)found.upto, s->d->source);
+    plan->findings[plan->count - 1].is_in_effect = true;
+    return STATUS_OK;
+}
+
+static bool is_noted(const struct plan *plan, const struct missed_range *range)
+{
+    return plan->for_status && !range->is_new &&
+           (range->phase == MISSED_CLOSED ||
+            (range->phase == MISSED_OPEN &&
+             !moves_is_old(&plan->moves, range)));
+}
+
+/* Sets *waiting if the reader has unread events that lose their handler. */
+static enum status inspect_range(struct plan *plan, const struct reader *r,
+                                 struct missed_range range, const char *title,
+                                 bool *waiting, struct diag *diag)
+{
+    const struct event_sets rest = dropped_of(&plan->moves, r, &range);
+    struct progress s;
+    enum status status;
+
+    if (rest.count == 0 && !is_noted(plan, &range))
+        return STATUS_OK;
+    status = stored_moves_progress(plan->app, r, &s, diag);
+    if (status == STATUS_OK && rest.count == 0)
+        return note_passed(plan, r, &s, range, title, diag);
+    /* Without a host, the mark stays below the latest events. */
+    range.returned = missed_edge_level(s.mark.end, &plan->arena);
+    for (size_t i = 0; status == STATUS_OK && i < rest.count; i++) {
+        struct unhandled found;
+
+        range.events = rest.list[i];
+        status = unhandled_find(plan, &s, &range, false, &found, diag);
+        *waiting |= found.is_certain;
+    }
+    return status;
 }
 
 enum status unhandled_inspect(struct plan *plan, const struct declaration *d,
                               const char *title, struct diag *diag)
 {
     const struct moves *m = &plan->moves;
-    const struct party *p = party_of(m, d);
     const char *dropped = unhandled_types(plan, d);
-    bool waiting = false;
+    bool waiting = false, reads_other = false;
     enum status status = STATUS_OK;
 
-    if (p == NULL || !p->row.exists)
-        return STATUS_OK;
-    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
-        status = inspect_source(plan, p, i, title, &waiting, diag);
-    if (p->former.known && !predecessor_reads_same(&p->former, d))
+    for (size_t i = 0; i < m->nreaders; i++) {
+        const struct reader *r = &m->readers[i];
+        const struct predecessor *former = &r->party->former;
+
+        if (r->party->d != d)
+            continue;
+        reads_other = former->known && !predecessor_reads_same(former, d);
+        for (size_t k = 0; status == STATUS_OK && k < r->ranges.count; k++)
+            if (stored_moves_source(r) != NULL)
+                status = inspect_range(plan, r, r->ranges.list[k], title,
+                                       &waiting, diag);
+    }
+    if (reads_other && *dropped != '\0')
         plan_add(plan, CHANGE_UNHANDLED, d->name,
                  "%s reads other sources or aggregates, so it no longer "
                  "handles the messages that only the former ones have",
                  title);
-    else if (*dropped != '\0' &&
-             (waiting || dropped_types_by_rollback(&m->release, &p->former, d)))
+    else if (waiting)
         plan_add(plan, CHANGE_UNHANDLED, d->name,
-                 "%s no longer handles %s, so it passes such events%s; %s",
-                 title, dropped, waiting ? ", of which some are waiting" : "",
-                 dropped_types_by_rollback(&m->release, &p->former, d)
-                     ? "they become dead letters when the handler returns"
-                 : m->keep_missed > 0
-                     ? "they become dead letters if the handler returns within "
-                       "deploy.keep_missed"
-                     : "deploying the handler again will not apply them");
+                 "%s no longer handles %s, so it passes such events, of which "
+                 "some are waiting; they become dead letters when the handler "
+                 "returns",
+                 title, dropped);
     return status;
 }

@@ -1,8 +1,8 @@
 #include "app/ops/operate/op_consumers.h"
 
 #include "app/deploy/apply/align.h"
-#include "app/deploy/plan/consumer_rename.h"
 #include "app/deploy/plan/undeclared.h"
+#include "app/feature.h"
 #include "app/ops/operate/op_seek.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/status/status_json.h"
@@ -11,6 +11,7 @@
 #include "base/system.h"
 #include "engine/operate/discard_missed.h"
 #include "model/typed/job_store.h"
+#include "store/schema/decimal_columns.h"
 
 #define CONSUMER OP_PARAM_REQUIRED("consumer", "the name of the consumer")
 
@@ -84,9 +85,17 @@ static const struct op_param rebuild_params[] = {
      .type = OP_FLAG,
      .doc = "even if history was deleted, objects on the table are lost, or "
             "erased data returns"},
+    {.name = "replay_skipped",
+     .type = OP_FLAG,
+     .doc = "forget which messages operators have skipped or deleted, and "
+            "replay them"},
     {.name = "side_by_side",
      .type = OP_FLAG,
-     .doc = "fill a second table, then switch to it"},
+     .doc = "fill a second table, then switch to it (the default for a keyed "
+            "projection)"},
+    {.name = "in_place",
+     .type = OP_FLAG,
+     .doc = "replay into the live table, which cannot be read meanwhile"},
     {.name = "rollback",
      .type = OP_FLAG,
      .doc = "return to the table from before a side-by-side rebuild"},
@@ -217,7 +226,18 @@ static enum status check_resume(struct op_call *call, struct diag *diag)
 static enum status admit(void *app, const struct consumer_row *row,
                          const char *name, struct diag *diag)
 {
-    return align_for_accept(app, row, name, diag);
+    struct shadow shadow = shadow_step_of(app, name);
+    enum status status = shadow_read(&shadow, diag);
+
+    if (status == STATUS_OK && shadow.phase == SHADOW_BUILDING)
+        status = diag_set(
+            diag, STATUS_REFUSED,
+            "projection '%s' is being rebuilt side by side; wait for the "
+            "switch, or run `moontide rebuild %s --cancel` first",
+            name, name);
+    shadow_free(&shadow);
+    return status == STATUS_OK ? align_for_accept(app, row, name, diag)
+                               : status;
 }
 
 static enum status run_resume(struct op_call *call, struct diag *diag)
@@ -264,18 +284,29 @@ static enum status run_unsubscribe(struct op_call *call, struct diag *diag)
         .force = op_flag(call, "force"),
     };
     struct operate_result *result = op_data(call, sizeof(*result));
-    enum status status = side_by_side_check_unsubscribe(
-        call->context.app, op_text(call, "consumer"), diag);
+    struct application *app = call->context.app;
+    const char *name = op_text(call, "consumer");
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK && !how.force)
-        status = consumer_rename_check_unsubscribe(
-            call->context.app, op_text(call, "consumer"), diag);
+    FEATURE_EACH (f, app->settings, status == STATUS_OK && !result->changed)
+        if (f->unsubscribe != NULL && how.source == NULL)
+            status = f->unsubscribe(app, name, result, diag);
+    if (status != STATUS_OK || result->changed)
+        return status;
+    status = side_by_side_check_unsubscribe(app, name, diag);
     if (status != STATUS_OK)
         return status;
-    status = operate_unsubscribe(&call->env, op_text(call, "consumer"), &how,
-                                 result, diag);
+    status = operate_unsubscribe(&call->env, name, &how, result, diag);
+    if (status == STATUS_OK && result->gone)
+        status = side_by_side_drop_kept(app, name, diag);
+    if (status == STATUS_USAGE && app->script != NULL &&
+        job_listener_named(script_event_types(app->script), name) != NULL)
+        return diag_set(diag, STATUS_REFUSED,
+                        "deferred listener '%s' is declared; deploy scripts "
+                        "without it first",
+                        name);
     if (status == STATUS_OK && result->gone && result->changed)
-        warn_of_sagas(call->context.app, result);
+        warn_of_sagas(app, result);
     return finish(call, status);
 }
 
@@ -325,7 +356,8 @@ static const struct rebuild_keys *keys_of(struct op_call *call)
     *order = (struct rebuild_keys){
         .keys = keys,
         .count = count,
-        .recreates = count == 1 && !op_given(call, "keys"),
+        .single = count == 1 && !op_given(call, "keys"),
+        .replay_skipped = op_flag(call, "replay_skipped"),
     };
     return order;
 }
@@ -348,6 +380,7 @@ static enum status check_keys(const struct rebuild_keys *order,
 static enum status check_rebuild(struct op_call *call, struct diag *diag)
 {
     const struct rebuild_keys *key = keys_of(call);
+    const int ways = op_flag(call, "side_by_side") + op_flag(call, "in_place");
 
     if (key != NULL && check_keys(key, diag) != STATUS_OK)
         return STATUS_USAGE;
@@ -356,17 +389,24 @@ static enum status check_rebuild(struct op_call *call, struct diag *diag)
                         "--key, --cancel and --restart cannot be combined");
     if ((key != NULL) + op_flag(call, "cancel") + op_flag(call, "rollback") +
             op_flag(call, "finish") +
-            (op_flag(call, "side_by_side") || op_flag(call, "restart")) >
+            (ways > 0 ? ways : op_flag(call, "restart")) >
         1)
         return diag_set(
             diag, STATUS_USAGE,
-            "use only one of --key, --cancel, --rollback, --finish and "
-            "--side-by-side; --restart can accompany only --side-by-side");
+            "use only one of --key, --cancel, --rollback, --finish, --in-place "
+            "and "
+            "--side-by-side; --restart can accompany only the last two");
     if (op_flag(call, "force") &&
         (key != NULL || op_flag(call, "cancel") || op_flag(call, "finish")))
         return diag_set(
             diag, STATUS_USAGE,
             "--force cannot be combined with --key, --cancel or --finish");
+    if (op_flag(call, "replay_skipped") &&
+        (op_flag(call, "cancel") || op_flag(call, "rollback") ||
+         op_flag(call, "finish")))
+        return diag_set(diag, STATUS_USAGE,
+                        "--replay-skipped cannot be combined with --cancel, "
+                        "--rollback or --finish");
     if (op_text(call, "keep") != NULL && !op_flag(call, "side_by_side") &&
         !op_flag(call, "rollback"))
         return diag_set(diag, STATUS_USAGE,
@@ -383,7 +423,7 @@ static void rebuild_members(struct result *r, const void *value)
 
     result_string(r, "consumer", rebuilt->order.consumer);
     result_text(r, "key?",
-                by_key && rebuilt->order.keys->recreates
+                by_key && rebuilt->order.keys->single
                     ? rebuilt->order.keys->keys[0]
                     : TEXT_NONE);
     result_bool(r, "changed",
@@ -396,8 +436,6 @@ static void rebuild_members(struct result *r, const void *value)
     if (result_if(r, rebuilt->notes.ndropped > 0))
         result_texts(r, "dropped_types?", rebuilt->notes.dropped,
                      rebuilt->notes.ndropped);
-    if (result_if(r, rebuilt->notes.needs_reload))
-        result_bool(r, "needs_reload?", true);
     if (by_key || report->side_by_side)
         return;
     result_string(r, "state_before?", consumer_state_word(result->was));
@@ -416,20 +454,28 @@ static enum status run_rebuild(struct op_call *call, struct diag *diag)
     struct op_rebuilt *result = op_data(call, sizeof(*result));
     const struct rebuild_order *order = &result->order;
     struct rebuild_notes notes = {.ndropped = 0};
-    enum status status = STATUS_OK;
+    enum status status;
 
     result->order = (struct rebuild_order){
         .consumer = op_text(call, "consumer"),
         .keys = keys_of(call),
         .cancel = op_flag(call, "cancel"),
-        .restart = op_flag(call, "restart"),
+        /* A running replay may have passed the skipped messages. */
+        .restart = op_flag(call, "restart") || op_flag(call, "replay_skipped"),
+        .replay_skipped = op_flag(call, "replay_skipped"),
         .force = op_flag(call, "force"),
         .side_by_side = op_flag(call, "side_by_side"),
+        .in_place = op_flag(call, "in_place"),
         .rollback = op_flag(call, "rollback"),
         .finish = op_flag(call, "finish"),
         .keep_us = op_integer(call, "keep"),
     };
-    if (order->keys == NULL && !order->cancel && !order->finish)
+    /* A rebuild would convert a table, and nobody has accepted that. */
+    status = decimal_columns_check(call->context.app->db,
+                                   call->context.app->settings->schema_create,
+                                   diag);
+    if (status == STATUS_OK && order->keys == NULL && !order->cancel &&
+        !order->finish)
         status = rebuild_notes_read(call->context.app, order->consumer,
                                     &call->arena, &notes, diag);
     if (status == STATUS_OK)

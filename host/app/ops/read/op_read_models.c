@@ -246,6 +246,17 @@ static void waited_members(struct result *r, const void *value)
     result_integer(r, "position", read->wait.position);
 }
 
+enum status op_read_check_replay(const struct op_call *call,
+                                 const struct read_progress *progress,
+                                 struct diag *diag)
+{
+    return read_progress_is_replaying(progress) &&
+                   !op_flag(call, "partial_rows")
+               ? read_progress_refuse_replay(
+                     text_of(progress->declaration->name), diag)
+               : STATUS_OK;
+}
+
 enum status op_read_await(const struct op_call *call, struct read_chain *wait,
                           struct read_progress *progress, int64_t waited_us,
                           bool *ready, struct diag *diag)
@@ -265,6 +276,12 @@ enum status op_read_await(const struct op_call *call, struct read_chain *wait,
                         "projection '%s' reads %s, not " TEXT_FORMAT, d->name,
                         d->nsources > 1 ? "other topics" : d->source,
                         TEXT_ARGS(wait->topic));
+    status = op_read_check_replay(call, progress, diag);
+    if (status != STATUS_OK) /* the replay may end during the wait */
+        return wait->position > 0 && !progress->halted &&
+                       waited_us < op_integer(call, "timeout")
+                   ? STATUS_OK
+                   : status;
     status = wait->topic.data != NULL
                  ? read_chain_check(wait, progress, op_text(call, "key"), ready,
                                     diag)

@@ -14,7 +14,9 @@
     {.name = "timeout", .type = OP_DURATION, .argument = "TIME",               \
      .fallback = 10 * CLOCK_SECOND, .doc = "how long to wait (default 10s)"},  \
     {.name = "past_dead_letters", .type = OP_FLAG,                             \
-     .doc = "ignore dead letters before the awaited position"}
+     .doc = "ignore dead letters before the awaited position"},                 \
+    {.name = "partial_rows", .type = OP_FLAG,                                  \
+     .doc = "take incomplete rows during a rebuild in place"}
 /* clang-format on */
 
 enum { OP_READ_LIST, OP_READ_SHOW, OP_READ_WAIT };
@@ -42,6 +44,10 @@ const char *op_read_current_name(const struct script *script, const char *name);
 enum status op_read_ready(const struct op_call *call,
                           struct read_progress *progress, int64_t waited_us,
                           bool *ready, struct diag *diag) MUST_CHECK;
+/** REFUSED during a replay in place, unless the call asks for partial rows. */
+enum status op_read_check_replay(const struct op_call *call,
+                                 const struct read_progress *progress,
+                                 struct diag *diag) MUST_CHECK;
 /** The parts of op_read_ready for other operations with OP_READ_WAIT_PARAMS.
  * `name` is the parameter that has the position. */
 enum status op_read_parse_wait(struct op_call *call, const char *name,

@@ -8,9 +8,8 @@ struct read_chain_end {
     int64_t position;
 };
 
-/* The projection that writes the topic, or NULL. */
-static const struct declaration *writer_of(const struct script *script,
-                                           const char *topic)
+const struct declaration *read_chain_writer(const struct script *script,
+                                            const char *topic)
 {
     const size_t skipped = strlen(TOPIC_READ_MODEL);
     size_t count = 0;
@@ -31,7 +30,7 @@ bool read_chain_reaches(const struct script *script,
 {
     for (size_t i = 0; i == 0 || i < projection->nsources; i++) {
         const char *source = declaration_source(projection, i)->source;
-        const struct declaration *writer = writer_of(script, source);
+        const struct declaration *writer = read_chain_writer(script, source);
 
         if (text_equal(text_of(source), topic) ||
             (writer != NULL && read_chain_reaches(script, writer, topic)))
@@ -94,7 +93,7 @@ enum status read_chain_check(struct read_chain *chain,
          status == STATUS_OK && *applied && chain->position > 0 && p != NULL;
          p = p->next) {
         const char *topic = p->declaration->source;
-        const struct declaration *writer = writer_of(script, topic);
+        const struct declaration *writer = read_chain_writer(script, topic);
         int64_t end = -1;
 
         if (writer == NULL || !read_chain_reaches(script, writer, chain->topic))

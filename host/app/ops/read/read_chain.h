@@ -20,6 +20,10 @@ struct read_chain {
     struct read_obstacle obstacle;
 };
 
+/** The projection that writes the topic, or NULL. */
+const struct declaration *read_chain_writer(const struct script *script,
+                                            const char *topic);
+
 /** Whether the projection reads the topic, directly or through others. */
 bool read_chain_reaches(const struct script *script,
                         const struct declaration *projection,

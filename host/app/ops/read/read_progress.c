@@ -52,6 +52,7 @@ static enum status take_partition(void *arg, struct db_rows *row,
     progress->paused = !db_is_null(row, 2) &&
                        text_equal(db_get_text(row, 2), TEXT_LITERAL("PAUSED"));
     progress->undelivered = db_get_bool(row, 4);
+    progress->replaying |= !db_is_null(row, 10);
     if (p == 0 && !db_is_null(row, 5))
         compare_declaration(progress, row);
     return STATUS_OK;
@@ -106,6 +107,23 @@ enum status read_progress_load(struct read_progress *progress,
                                              diag);
 
     return status == STATUS_OK ? db_flush(app->db, NULL, diag) : status;
+}
+
+bool read_progress_is_replaying(const struct read_progress *progress)
+{
+    return progress != NULL &&
+           (progress->replaying || read_progress_is_replaying(progress->next));
+}
+
+enum status read_progress_refuse_replay(struct text projection,
+                                        struct diag *diag)
+{
+    diag_set(diag, STATUS_REFUSED,
+             "projection '" TEXT_FORMAT
+             "' is being replayed in place, so its rows are incomplete; "
+             "try again later, or ask for them with `partial_rows`",
+             TEXT_ARGS(projection));
+    return refusal_set(diag, REFUSAL_REPLAYING);
 }
 
 int64_t read_progress_of(const struct read_progress *progress, struct text key)

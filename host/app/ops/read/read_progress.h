@@ -35,7 +35,7 @@ struct read_progress {
     const struct declaration *declaration;
     struct read_partition *partitions;
     char consumer_id[UUID_TEXT_LEN + 1];
-    bool halted, paused, undelivered;
+    bool halted, paused, undelivered, replaying;
     /* A listener lags, but does not handle the awaited message. */
     bool only_backlog;
     bool may_raise; /* app/key_progress.h applies, and has not run yet */
@@ -63,6 +63,12 @@ enum status read_progress_queue(struct read_progress *progress,
                                 const struct declaration *declaration,
                                 struct arena *arena,
                                 struct diag *diag) MUST_CHECK;
+
+/** Whether a rebuild in place has left some source's rows incomplete. */
+bool read_progress_is_replaying(const struct read_progress *progress);
+/** The error for a read of such rows. Returns REFUSED. */
+enum status read_progress_refuse_replay(struct text projection,
+                                        struct diag *diag);
 
 /** `key` is NULL for all keys. REFUSED if a halt or a dead letter prevents the
  * position from being applied. With `past_dead_letters`, a dead letter causes

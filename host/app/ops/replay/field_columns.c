@@ -148,11 +148,6 @@ enum status field_columns_each(struct db *db, const struct declaration *d,
             continue;
         *column = *found;
         r.fields[r.count++] = f;
-        if (f->type == FIELD_DECIMAL && column->kind == DB_KIND_INTEGER) {
-            /* The column may hold scaled values. */
-            column->kind = DB_KIND_DECIMAL;
-            column->scale = f->scale;
-        }
     }
     if (status == STATUS_OK)
         status = table_rows_each(

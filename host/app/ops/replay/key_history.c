@@ -3,6 +3,7 @@
 #include "app/ops/replay/replay.h"
 #include "app/ops/replay/state_diff.h"
 #include "app/rebuild/key_reader.h"
+#include "app/rebuild/rebuild_skips.h"
 #include "base/hash.h"
 #include "engine/rows/skipped.h"
 #include "engine/rows/undelivered.h"
@@ -155,8 +156,7 @@ static enum status read_progress(struct walk *w, struct diag *diag)
     if (changed)
         op_note(&h->notes, "the scripts have changed since the last rebuild, "
                            "and this result uses the current handlers");
-    status = skips_read(app->db, r->row.id, r->sources->topic, 0, INT64_MAX,
-                        &w->skips, diag);
+    status = rebuild_skips_read(app, h->declaration, &w->skips, diag);
     if (status == STATUS_OK && r->sources->holds)
         status = db_rows_each(app->db,
                               DB_BIND_ALL(SQL_UNDELIVERED_KEY_ROWS, params),
@@ -274,8 +274,7 @@ static bool is_left_out(const struct walk *w, const struct unit *unit,
 
     *step = (struct history_step){.message = unit->message,
                                   .pending = position > w->checkpoint};
-    if (skips_hold(&w->skips, position, TEXT_NONE) ||
-        skips_hold(&w->skips, position, unit->key)) {
+    if (skips_hold(&w->skips, position, unit->key)) {
         step->outcome = "skipped";
     } else if (held != NULL || (step->pending && position > w->blocked_from)) {
         step->outcome = "undelivered";

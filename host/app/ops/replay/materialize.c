@@ -2,6 +2,7 @@
 
 #include "app/archived_reads.h"
 #include "app/ops/replay/field_columns.h"
+#include "app/rebuild/rebuild_skips.h"
 #include "base/hash.h"
 #include "base/memory.h"
 #include "base/sizes.h"
@@ -113,8 +114,7 @@ static enum status read_row(struct materializer *m, const char *id,
         app->db, SQL(STATUS_PROGRESS, db_string(id)), take_progress, m, diag);
 
     if (status == STATUS_OK)
-        status = skips_read(app->db, id, m->declaration->source, 0, INT64_MAX,
-                            &m->skips, diag);
+        status = rebuild_skips_read(app, m->declaration, &m->skips, diag);
     if (status == STATUS_OK)
         status = read_undelivered(m, id, diag);
     if (status == STATUS_OK)
@@ -268,8 +268,7 @@ static enum status fold_page(struct materializer *m, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < m->page.count; i++) {
         const struct message *message = &m->page.messages[i];
 
-        if (skips_hold(&m->skips, message->position, TEXT_NONE) ||
-            skips_hold(&m->skips, message->position, m->request->key))
+        if (skips_hold(&m->skips, message->position, m->request->key))
             continue;
         status = find_keys(m, message, diag);
         if (status != STATUS_OK || !m->found)

@@ -224,8 +224,8 @@ static void conclude(struct diff_report *d, const char *copied)
     if (r->row.exists &&
         registry_verdict(&r->row, &r->declaration->fingerprint) ==
             FINGERPRINT_CHANGED)
-        op_note(&d->notes, "the sources, key or shape changed, so these "
-                           "scripts need a rebuild");
+        op_note(&d->notes,
+                "the projection has changed, so these scripts need a rebuild");
 }
 
 static void field_members(struct result *r, const void *value)
@@ -344,7 +344,7 @@ const struct op op_diff[] = {
     {.name = "projections.diff",
      .doc = "Compare a projection with a replay by the current scripts",
      .params = params,
-     .needs = OP_SCRIPTS | OP_STOPPABLE | OP_LOCAL,
+     .needs = OP_SCRIPTS | OP_NEXT_SCRIPTS | OP_STOPPABLE | OP_LOCAL,
      .run = run_diff},
     {.name = NULL},
 };

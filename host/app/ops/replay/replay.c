@@ -1,6 +1,7 @@
 #include "app/ops/replay/replay.h"
 
 #include "app/archived_reads.h"
+#include "app/rebuild/rebuild_skips.h"
 #include "base/hash.h"
 #include "base/sizes.h"
 #include "engine/core/recorded.h"
@@ -19,6 +20,7 @@ struct pass {
     const struct declaration *declaration; /* the declaration for `source` */
     struct event_page page;
     struct recorded undelivered; /* in the page's arena */
+    struct skips skips;
     const struct message *message;
     struct arena arena; /* memory for the units */
     struct unit *units;
@@ -199,7 +201,8 @@ static void take_key(void *arg, struct text key)
     int partition = hash_partition(key, applied->partitions);
 
     if (p->message->position > applied->position[partition] ||
-        (r->key.data != NULL && !text_equal(key, r->key)))
+        (r->key.data != NULL && !text_equal(key, r->key)) ||
+        skips_hold(&p->skips, p->message->position, key))
         return;
     if (recorded_of(&p->undelivered, p->message, key, partition) != NULL ||
         recorded_in(&p->undelivered, p->message, partition)) {
@@ -226,6 +229,8 @@ static void take_message(struct pass *p)
     struct failure failure;
     bool held = false;
 
+    if (skips_hold(&p->skips, p->message->position, TEXT_NONE))
+        return;
     if (!r->declaration->own_key) {
         if (p->message->key.data != NULL)
             take_key(p, p->message->key);
@@ -312,6 +317,8 @@ enum status replay_run(struct replay *r, struct scratch_projection *scratch,
         p.source = &r->sources[i];
         p.declaration = declaration_source(r->declaration, i);
         scratch_projection_select(scratch, p.declaration);
+        if (status == STATUS_OK)
+            status = rebuild_skips_read(p.app, p.declaration, &p.skips, diag);
         for (int64_t after = 0;
              status == STATUS_OK && after < p.source->highest;
              after = p.page.through) {
@@ -324,6 +331,7 @@ enum status replay_run(struct replay *r, struct scratch_projection *scratch,
         if (status == STATUS_OK)
             status = check_archives(r, p.source, diag);
     }
+    skips_free(&p.skips);
     event_page_free(&p.page);
     arena_free(&p.arena);
     return status;

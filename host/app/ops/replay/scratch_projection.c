@@ -12,6 +12,7 @@
 #include "script/value/sql_names.h"
 #include "sql_statements.h"
 #include "store/schema/schema.h"
+#include "store/schema/table_definition.h"
 
 #include <ctype.h>
 #include <strings.h>
@@ -266,7 +267,7 @@ static enum status run_tables_file(struct scratch_projection *s,
         struct diag ignored;
 
         copied = false;
-        status = db_script(s->db, s->declaration->tables_sql, DB_SCRIPT, diag);
+        status = table_definition_run(s->db, s->declaration->tables_sql, diag);
         if (status == STATUS_PERMANENT && lacks_foreign_table(s) &&
             copy_missing_table(s, &s->arena, &copied, &ignored) != STATUS_OK)
             break;

@@ -424,7 +424,6 @@ const struct db_driver db_sqlite_driver = {
     .rows_close = sqlite_rows_close,
     .columns = sqlite_rows_columns,
     .column_name = sqlite_rows_column_name,
-    .column_origin = sqlite_rows_column_origin,
     .column_type = sqlite_rows_column_type,
     .get_int64 = sqlite_rows_get_int64,
     .get_double = sqlite_rows_get_double,

@@ -177,8 +177,6 @@ void sqlite_rows_close(struct db_rows *rows);
 void sqlite_rows_end_all(struct db_session *session);
 size_t sqlite_rows_columns(const struct db_rows *rows);
 const char *sqlite_rows_column_name(const struct db_rows *rows, size_t column);
-bool sqlite_rows_column_origin(const struct db_rows *rows, size_t column,
-                               const char **table, const char **name);
 enum db_type sqlite_rows_column_type(const struct db_rows *rows, size_t column);
 int64_t sqlite_rows_get_int64(struct db_rows *rows, size_t column);
 double sqlite_rows_get_double(struct db_rows *rows, size_t column);

@@ -164,6 +164,11 @@ enum status sqlite_error(struct db_session *session, int code,
         name_missing(message, diag);
         diag->malformed = is_malformed(message);
     }
+    if (diag != NULL && strstr(message, DB_UNITS_SUFFIX) != NULL &&
+        (strstr(message, "no such column") != NULL ||
+         strstr(message, "no column named") != NULL))
+        (void)diag_append(diag, "; if an earlier release has created the "
+                                "table, see `moontide plan`");
     return STATUS_PERMANENT;
 }
 

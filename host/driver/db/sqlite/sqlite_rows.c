@@ -122,14 +122,6 @@ const char *sqlite_rows_column_name(const struct db_rows *rows, size_t column)
     return name != NULL ? name : "";
 }
 
-bool sqlite_rows_column_origin(const struct db_rows *rows, size_t column,
-                               const char **table, const char **name)
-{
-    *table = sqlite3_column_table_name(handle_of(rows), (int)column);
-    *name = sqlite3_column_origin_name(handle_of(rows), (int)column);
-    return *table != NULL && *name != NULL;
-}
-
 static int stored_type(const struct db_rows *rows, size_t column)
 {
     sqlite3_stmt *handle = handle_of(rows);

@@ -1,6 +1,7 @@
 #include "driver/db/sqlite/sqlite.h"
 
 #include "base/clock.h"
+#include "driver/db/driver_bulk.h"
 #include "driver/db/driver_shape.h"
 
 #include <stdio.h>
@@ -41,6 +42,14 @@ static const char *type_of(enum db_kind kind)
     return "TEXT";
 }
 
+/* Completes the name of the column that stores a declared column's values. */
+static const char *suffix_of(const struct db_shape_column *column)
+{
+    return column->kind == DB_KIND_DECIMAL && column->scale > 0
+               ? DB_UNITS_SUFFIX
+               : "";
+}
+
 /*
  * SQLite has only five types, so a CHECK constraint preserves the column's
  * kind. It refuses invalid values, and its name ("is_decimal_8_2") identifies
@@ -59,9 +68,9 @@ static void print_kind(const struct db_shape_column *column, struct buffer *out)
     case DB_KIND_DECIMAL:
         for (int i = 0; i < column->precision; i++)
             bound *= 10;
-        buffer_printf(out,
-                      " CONSTRAINT is_decimal_%d_%d CHECK (abs(\"%s\") < %lld)",
-                      column->precision, column->scale, name, bound);
+        buffer_printf(
+            out, " CONSTRAINT is_decimal_%d_%d CHECK (abs(\"%s%s\") < %lld)",
+            column->precision, column->scale, name, suffix_of(column), bound);
         return;
     case DB_KIND_DATE:
         buffer_printf(out, " CONSTRAINT is_date CHECK (length(\"%s\") = 10)",
@@ -87,6 +96,19 @@ static void print_kind(const struct db_shape_column *column, struct buffer *out)
     }
 }
 
+/* sql/sqlite/statement/decimal_columns.sql generates the same column. */
+static void print_column(const struct db_shape_column *column, bool not_null,
+                         const char *separator, struct buffer *out)
+{
+    buffer_printf(out, "\"%s%s\" %s%s", column->name, suffix_of(column),
+                  type_of(column->kind), not_null ? " NOT NULL" : "");
+    print_kind(column, out);
+    if (*suffix_of(column) != '\0')
+        buffer_printf(out,
+                      "%s\"%s\" REAL AS (\"%s" DB_UNITS_SUFFIX "\" / 1e%d)",
+                      separator, column->name, column->name, column->scale);
+}
+
 void sqlite_shape_name(const char *name, struct buffer *out)
 {
     buffer_printf(out, "\"%s\"", name);
@@ -97,8 +119,9 @@ static void print_index(const char *name, const char *table,
                         struct buffer *out)
 {
     buffer_printf(out,
-                  "CREATE %sINDEX IF NOT EXISTS \"%s\" ON \"%s\" (\"%s\");\n",
-                  column->unique ? "UNIQUE " : "", name, table, column->name);
+                  "CREATE %sINDEX IF NOT EXISTS \"%s\" ON \"%s\" (\"%s%s\");\n",
+                  column->unique ? "UNIQUE " : "", name, table, column->name,
+                  suffix_of(column));
 }
 
 void sqlite_shape_print(const struct db_session *session,
@@ -111,10 +134,9 @@ void sqlite_shape_print(const struct db_session *session,
     for (size_t i = 0; i < shape->ncolumns; i++) {
         const struct db_shape_column *column = &shape->columns[i];
 
-        buffer_printf(out, "%s    \"%s\" %s%s", i > 0 ? ",\n" : "",
-                      column->name, type_of(column->kind),
-                      column->not_null || column->primary ? " NOT NULL" : "");
-        print_kind(column, out);
+        buffer_append_string(out, i > 0 ? ",\n    " : "    ");
+        print_column(column, column->not_null || column->primary, ",\n    ",
+                     out);
     }
     driver_shape_print_key(shape, '"', out);
     buffer_append_string(out, "\n) STRICT;\n");
@@ -132,11 +154,15 @@ void sqlite_shape_print(const struct db_session *session,
 
 static enum status check(const struct db_shape *shape, struct diag *diag)
 {
+    struct buffer stored = BUFFER_EMPTY;
     enum status status = driver_shape_check_names(shape, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < shape->ncolumns; i++) {
         const struct db_shape_column *column = &shape->columns[i];
 
+        buffer_clear(&stored);
+        buffer_printf(&stored, "%s%s", column->name, suffix_of(column));
+        status = driver_bulk_check_name(stored.data, diag);
         if (column->kind == DB_KIND_DECIMAL &&
             column->precision > DECIMAL_DIGITS_MAX)
             status = diag_set(diag, STATUS_PERMANENT,
@@ -147,6 +173,7 @@ static enum status check(const struct db_shape *shape, struct diag *diag)
                               column->name, shape->name, column->precision,
                               DECIMAL_DIGITS_MAX);
     }
+    buffer_free(&stored);
     return status;
 }
 
@@ -203,12 +230,16 @@ static enum status print_indexes_using(struct db_session *session,
 /* SQLite has no ALTER COLUMN, so a retyped column is dropped and added. In
  * legacy mode, DROP COLUMN keeps the views and triggers that name the column,
  * and they then use the new column. */
-static enum status add_column(struct db_session *session, const char *table,
+static enum status add_column(struct db_session *session,
+                              const struct db_shape *actual,
                               const struct db_column_change *change,
                               struct diag *diag)
 {
     const struct db_shape_column *column = &change->column;
-    struct buffer text = BUFFER_EMPTY, indexes = BUFFER_EMPTY;
+    const struct db_shape_column *old = db_shape_find(actual, column->name);
+    const char *table = actual->name;
+    struct buffer text = BUFFER_EMPTY, indexes = BUFFER_EMPTY,
+                  add = BUFFER_EMPTY;
     enum status status = check(&(struct db_shape){table, column, 1}, diag);
 
     if (status != STATUS_OK)
@@ -218,10 +249,13 @@ static enum status add_column(struct db_session *session, const char *table,
                                      &indexes, diag);
         buffer_printf(&text, "ALTER TABLE \"%s\" DROP COLUMN \"%s\";\n", table,
                       column->name);
+        if (old != NULL && old->units != NULL)
+            buffer_printf(&text, "ALTER TABLE \"%s\" DROP COLUMN \"%s\";\n",
+                          table, old->units);
     }
-    buffer_printf(&text, "ALTER TABLE \"%s\" ADD COLUMN \"%s\" %s", table,
-                  column->name, type_of(column->kind));
-    print_kind(column, &text);
+    buffer_printf(&add, ";\nALTER TABLE \"%s\" ADD COLUMN ", table);
+    buffer_append_string(&text, add.data + strlen(";\n"));
+    print_column(column, false, add.data, &text);
     buffer_printf(&text, ";\n" TEXT_FORMAT, TEXT_ARGS(buffer_text(&indexes)));
     (void)sqlite3_db_config(session->handle, SQLITE_DBCONFIG_LEGACY_ALTER_TABLE,
                             1, NULL);
@@ -232,6 +266,7 @@ static enum status add_column(struct db_session *session, const char *table,
                             0, NULL);
     buffer_free(&text);
     buffer_free(&indexes);
+    buffer_free(&add);
     return status;
 }
 
@@ -243,15 +278,22 @@ enum status sqlite_shape_alter(struct db_session *session,
     struct buffer text = BUFFER_EMPTY;
     enum status status;
 
-    for (size_t i = 0; i < alteration->count; i++)
-        driver_shape_print_steps(&db_sqlite_driver, table,
-                                 &alteration->changes[i], &text);
+    for (size_t i = 0; i < alteration->count; i++) {
+        struct db_column_change change = alteration->changes[i];
+        const struct db_shape_column *old = db_shape_find(alteration->actual,
+                                                          change.column.name);
+
+        if (old != NULL)
+            change.column.name = db_shape_stored(old);
+        driver_shape_print_steps(&db_sqlite_driver, table, &change, &text);
+    }
     status = sqlite_statement_script(session, buffer_text(&text), DB_HOST,
                                      diag);
     buffer_free(&text);
     for (size_t i = 0; status == STATUS_OK && i < alteration->count; i++)
         if (alteration->changes[i].add || alteration->changes[i].retype)
-            status = add_column(session, table, &alteration->changes[i], diag);
+            status = add_column(session, alteration->actual,
+                                &alteration->changes[i], diag);
     if (status != STATUS_OK)
         return status;
     return driver_shape_add_indexes(&db_sqlite_driver, print_index, session,
@@ -407,6 +449,36 @@ static enum status read_definition(const struct driver_shape *table,
     return status;
 }
 
+static bool is_units_of(const struct db_shape_column *units, const char *name)
+{
+    const size_t len = strlen(name);
+
+    return units->kind == DB_KIND_DECIMAL && units->scale > 0 &&
+           sqlite3_strnicmp(units->name, name, (int)len) == 0 &&
+           sqlite3_stricmp(units->name + len, DB_UNITS_SUFFIX) == 0;
+}
+
+/* Describes a decimal's two columns as one, in the place of its units. */
+static void join_units(struct driver_shape *table)
+{
+    struct db_shape_column *columns = table->columns;
+    size_t kept = 0;
+
+    for (size_t i = 0; i < table->count; i++) {
+        size_t k = columns[i].kind == DB_KIND_DOUBLE ? 0 : kept;
+
+        while (k < kept && !is_units_of(&columns[k], columns[i].name))
+            k++;
+        if (k == kept) {
+            columns[kept++] = columns[i];
+        } else {
+            columns[k].units = columns[k].name;
+            columns[k].name = columns[i].name;
+        }
+    }
+    table->count = kept;
+}
+
 enum status sqlite_shape_describe(struct db_session *session, const char *name,
                                   struct arena *arena, struct db_shape *shape,
                                   bool *exists, struct diag *diag)
@@ -431,6 +503,7 @@ enum status sqlite_shape_describe(struct db_session *session, const char *name,
         return status;
     for (size_t i = 0; i < table.count; i++)
         read_collation(session, name, arena, &table.columns[i]);
+    join_units(&table);
     shape->columns = table.columns;
     shape->ncolumns = table.count;
     *exists = true;
@@ -468,7 +541,7 @@ static bool is_kept(enum db_kind kind)
 
 /* A column with a recorded kind must match it, because the same bytes mean
  * something else in another kind. A column created by hand is judged by its
- * storage type. */
+ * storage type, except that a decimal with places needs its recorded scale. */
 const char *sqlite_shape_fits(const struct db_session *session,
                               const struct db_shape_column *wanted,
                               const struct db_shape_column *actual)
@@ -479,7 +552,7 @@ const char *sqlite_shape_fits(const struct db_session *session,
     if (wanted->kind == DB_KIND_DECIMAL &&
         wanted->precision > DECIMAL_DIGITS_MAX)
         return should_be(wanted);
-    if (!is_kept(actual->kind))
+    if (!is_kept(actual->kind) && *suffix_of(wanted) == '\0')
         fits = kind_of(type_of(wanted->kind)) == actual->kind;
     else if (wanted->kind == DB_KIND_DECIMAL)
         fits = actual->kind == DB_KIND_DECIMAL &&

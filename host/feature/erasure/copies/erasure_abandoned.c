@@ -104,7 +104,7 @@ static enum status write_cell(const struct search *s, const struct row *row,
     const enum erasure_role key = model ? ROLE_KEY : ROLE_ID;
     const struct text item = row->read.roles[ROLE_NUMBER];
     const struct db_column columns[] = {
-        {t->columns[index].shape.name, DB_TEXT, DB_SET},
+        {db_shape_stored(&t->columns[index].shape), DB_TEXT, DB_SET},
         {t->layout->roles[key], model ? DB_TEXT : DB_UUID, DB_KEY},
         {t->layout->roles[ROLE_NUMBER], DB_INT64, DB_KEY}};
     const struct db_table table = {t->name, columns, item.data != NULL ? 3 : 2,

@@ -80,6 +80,9 @@ static const struct erasure_layout LAYOUTS[] = {
      EXPIRE},
     {"ids", TABLE_SKIPPED, KIND_WORK, {"id", "source_name", "resolved_key"},
      " resolved_key ", EXPIRE},
+    {"ids", TABLE_REPLAY_SKIPS, KIND_WORK,
+     {"message_id", "projection", "resolved_key"}, " resolved_key ",
+     "rebuild the projection with --replay-skipped, or " DELETE},
 };
 /* clang-format on */
 

@@ -362,18 +362,23 @@ static enum status find_typed(struct erasure_work *work,
 {
     const struct typed_layout *layout = s->type->layout;
     const struct typed_node *member = erasure_indexes_subject(s->type);
+    const struct db_shape_column *column = &layout->tables
+                                                ->columns[member->column];
     struct db_value subject;
     struct buffer source = BUFFER_EMPTY;
     struct db_sql sql;
     enum status status;
 
-    buffer_append_string(&source, "(SELECT event_id, ");
-    db_print_name(env->db, layout->tables->columns[member->column].name,
-                  &source);
+    /* SQLite reads an unqualified unknown column as a string. */
+    buffer_append_string(&source, "(SELECT event_id, t.");
+    db_print_name(
+        env->db,
+        db_stored_name(env->db, column->name, column->scale, env->arena),
+        &source);
     buffer_append_string(&source, " AS ordering_key FROM ");
     db_print_name(env->db, typed_store_shape(env, layout->tables).name,
                   &source);
-    buffer_append_char(&source, ')');
+    buffer_append_string(&source, " AS t)");
     sql = erasure_work_sql(
         work,
         convert_subject(member->field, work->subject->value, s->arena, &subject)

@@ -2,6 +2,7 @@
 
 #include "app/archived_reads.h"
 #include "app/rebuild/key_reader.h"
+#include "app/rebuild/rebuild_skips.h"
 #include "base/hash.h"
 #include "base/memory.h"
 #include "feature/erasure/events/erasure_search.h"
@@ -143,8 +144,7 @@ static bool is_due(const struct folding *f, const struct unit *unit)
            recorded_of(&f->undelivered, message, unit->key, unit->partition) ==
                NULL &&
            !recorded_in(&f->undelivered, message, unit->partition) &&
-           !skips_hold(&f->skips, message->position, unit->key) &&
-           !skips_hold(&f->skips, message->position, TEXT_NONE);
+           !skips_hold(&f->skips, message->position, unit->key);
 }
 
 static enum status fold_page(struct folding *f, struct key_reader *reader,
@@ -239,10 +239,8 @@ static enum status fold_sources(struct folding *f, struct diag *diag)
         f->declaration = d;
         status = checkpoint_read(app->db, fold->consumer_id, d->source,
                                  &f->checkpoints, &lock, diag);
-        skips_clear(&f->skips);
-        if (status == STATUS_OK && lock.skipped)
-            status = skips_read(app->db, fold->consumer_id, d->source, 0,
-                                INT64_MAX, &f->skips, diag);
+        if (status == STATUS_OK)
+            status = rebuild_skips_read(app, d, &f->skips, diag);
         if (status == STATUS_OK)
             status = fold_source(f, lock.undelivered, diag);
     }

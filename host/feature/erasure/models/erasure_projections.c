@@ -273,7 +273,7 @@ static enum status check(struct erasure_fold *fold,
                         "without personal data, and rebuild the projection");
     if (registry_verdict(row, &d->fingerprint) == FINGERPRINT_CHANGED)
         return diag_set(diag, STATUS_REFUSED,
-                        "its sources, key or shape changed; rebuild it first");
+                        "its declaration has changed; rebuild it first");
     for (size_t s = 0; status == STATUS_OK && s < d->nsources; s++)
         status = check_source(fold, d->sources[s], diag);
     return status;

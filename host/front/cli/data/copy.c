@@ -119,8 +119,13 @@ static enum status run(struct cli *cli, struct application *from,
                         .rounds = cli_given(cli, "round"),
                         .marks = cli_given(cli, "mark-source"),
                         .progress = {show, &progress}};
-    enum status status = application_load(target, APPLICATION_SCRIPTS,
-                                          TEXT_NONE, &to, diag);
+    struct buffer bundle = BUFFER_EMPTY;
+    enum status status;
+
+    script_bundle(from->script, &bundle);
+    status = application_load(target, APPLICATION_SCRIPTS, buffer_text(&bundle),
+                              &to, diag);
+    buffer_free(&bundle);
 
     if (status != STATUS_OK)
         return status;

@@ -101,13 +101,14 @@ enum status cli_events(struct cli *cli, struct diag *diag)
     struct op_call call;
     struct op_event_reader request;
     const bool tags = cli_given(cli, "tag"); /* the index may need an update */
+    const char *topic = cli_value(cli, "topic");
+    unsigned needs = tags ? APPLICATION_ROWS : APPLICATION_READ_ONLY;
     enum status status = operator_begin(cli, NULL, &call, diag);
 
+    if (tags || (topic != NULL && topic_table_source(topic) != NULL))
+        needs |= APPLICATION_SCRIPTS;
     if (status == STATUS_OK)
-        status = cli_open(cli,
-                          tags ? APPLICATION_ROWS | APPLICATION_SCRIPTS
-                               : APPLICATION_READ_ONLY,
-                          &app, diag);
+        status = cli_open(cli, needs, &app, diag);
     if (status == STATUS_OK) {
         status = op_events_open(&call, &app, &request, diag);
         if (status == STATUS_OK && tags)

@@ -10,6 +10,7 @@
 
 struct reader {
     struct cli *cli;
+    const struct op_call *call;
     const struct declaration *declaration;
     struct read_progress progress;
     struct arena arena;
@@ -68,6 +69,8 @@ static enum status read_all(struct reader *reader, struct application *app,
     status = read_progress_load(&reader->progress, app, request->declaration,
                                 &reader->arena, diag);
     if (status == STATUS_OK)
+        status = op_read_check_replay(reader->call, &reader->progress, diag);
+    if (status == STATUS_OK)
         status = live_fields_adapt(app, &live, &reader->arena, diag);
     if (status == STATUS_OK)
         status = cli_given(reader->cli, "count")
@@ -75,7 +78,7 @@ static enum status read_all(struct reader *reader, struct application *app,
                      : read_model_read(app->db, &live, on_read_model, reader,
                                        diag);
     db_rollback(app->db);
-    if (status != STATUS_OK)
+    if (status != STATUS_OK && status != STATUS_REFUSED)
         status = read_model_explain(app->db, request->declaration,
                                     has_run(reader), status, diag);
     return status;
@@ -148,7 +151,7 @@ static enum status read_projection(struct cli *cli, struct application *app,
 {
     const struct op_read *read = call->data;
     struct read_model_request request = read->request;
-    struct reader reader = {.cli = cli};
+    struct reader reader = {.cli = cli, .call = call};
     enum status status = op_read_projection(app->script, cli->args[0],
                                             &reader.declaration, diag);
 

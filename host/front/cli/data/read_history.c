@@ -112,8 +112,8 @@ static enum status print(struct cli *cli, const struct op_call *call,
 static enum status check_options(const struct cli *cli, struct diag *diag)
 {
     static const char *const others[] = {
-        "where",       "order", "wait", "timeout", "past-dead-letters",
-        "materialize", "count", NULL};
+        "where",       "order", "wait",         "timeout", "past-dead-letters",
+        "materialize", "count", "partial-rows", NULL};
 
     if (!cli_given(cli, "history") && !cli_given(cli, "at"))
         return diag_set(diag, STATUS_USAGE,

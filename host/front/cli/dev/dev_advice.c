@@ -7,12 +7,12 @@ static void advise(struct dev_change *change, const struct plan *plan,
     static const char *const verdicts[] = {
         [VERDICT_WARN] = "warn",
         [VERDICT_HALT] = "halt a consumer",
-        [VERDICT_ACCEPT] = "need `moontide reload --accept`",
+        [VERDICT_ACCEPT] = "need `moontide deploy --accept`",
         [VERDICT_REFUSE] = "refuse this",
     };
     const struct declaration *d = dev_change_find(change, f->name);
     const bool projects = d != NULL && declaration_is_projection(d);
-    const char *verdict = verdicts[plan_verdict(f->change, PLAN_RELOAD)];
+    const char *verdict = verdicts[plan_verdict(f->change)];
     const enum change c = f->change;
 
     if (projects &&
@@ -46,7 +46,7 @@ static void advise(struct dev_change *change, const struct plan *plan,
     } else if (c == CHANGE_LIKELY_RENAME && d != NULL) {
         buffer_printf(
             line,
-            "halt %s, which looks like a rename, until it has renamed_from",
+            "refuse %s, which looks like a rename, until it has renamed_from",
             d->name);
     } else if (c != CHANGE_NOT_CHECKED && verdict != NULL) {
         buffer_printf(line, "%s: %s", verdict, f->message);

@@ -84,8 +84,9 @@ static void declare_projection(struct derived *w, const struct declaration *d)
     struct digest digest;
 
     digest_begin(&digest);
-    digest_text(&digest, text_of(d->own_version[0] != '\0' ? d->own_version
-                                                           : d->version));
+    for (int p = 0; p < FINGERPRINT_PARTS; p++)
+        digest_text(&digest, text_of(d->fingerprint.part[p]));
+    digest_text(&digest, text_of(d->resettable ? d->version : ""));
     digest_text(&digest, text_of(d->key_reach));
     digest_text(&digest, text_of(d->state_reach));
     digest_text(
@@ -217,8 +218,7 @@ static void compare(struct derived *w, const struct plan *plan)
             (void)drop(w, row->key);
     }
     for (size_t i = 0; i < plan->count; i++)
-        if (plan_verdict(plan->findings[i].change, PLAN_START) >=
-            VERDICT_REBUILD)
+        if (plan->findings[i].verdict >= VERDICT_REBUILD)
             (void)rebuild(change,
                           dev_change_find(change, plan->findings[i].name));
     for (bool more = true; more;) {

@@ -115,8 +115,11 @@ static enum status start(struct run *run, struct application *app,
     if (status == STATUS_OK)
         status = dev_prepare(change, diag);
     if (status == STATUS_OK)
-        status = start_host(&(struct start){.stop = run->options->stop}, app,
-                            &options, &run->host, diag);
+        status = start_host(&(struct start){.stop = run->options->stop,
+                                            .insists = true,
+                                            .origin = RELEASE_BY_DEV,
+                                            .accepts = RELEASE_ACCEPTS_ALL},
+                            app, &options, &run->host, diag);
     if (status == STATUS_OK)
         status = dev_change_confirm(change, diag);
     if (status == STATUS_OK)

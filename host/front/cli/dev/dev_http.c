@@ -66,31 +66,20 @@ static enum status start_thread(struct dev_http *http, struct diag *diag)
 enum status dev_http_start(struct dev_http *http, const struct application *app,
                            struct diag *diag)
 {
-    struct buffer bundle = BUFFER_EMPTY;
+    struct admin_release release = {.ready = true};
     enum status status;
 
     if (http->runs)
         return STATUS_OK;
-    status = script_store_open(&http->store, diag);
-    if (status != STATUS_OK)
-        return status;
-    script_bundle(app->script, &bundle);
-    status = script_store_add(&http->store, buffer_text(&bundle),
-                              &http->shared.scripts, diag);
-    buffer_free(&bundle);
-    memcpy(http->shared.scripts.hash, script_version(app->script),
-           DIGEST_LEN + 1);
-    http->shared.generation += 2;
+    memcpy(release.digest, script_version(app->script), sizeof(release.digest));
+    memcpy(release.had, release.digest, sizeof(release.digest));
+    admin_shared_write(&http->shared, &release);
     http->options = (struct admin_options){.settings = app->settings,
                                            .shared = &http->shared,
                                            .telemetry = app->telemetry,
-                                           .scripts_fd = http->store.read_fd,
                                            .listen_fd = http->listener.fd};
-    if (status == STATUS_OK)
-        status = start_thread(http, diag);
+    status = start_thread(http, diag);
     http->runs = status == STATUS_OK;
-    if (!http->runs)
-        script_store_close(&http->store);
     return status;
 }
 
@@ -104,7 +93,6 @@ void dev_http_refuse(struct dev_http *http, const struct settings *settings)
     http->options = (struct admin_options){
         .settings = settings,
         .shared = &http->shared,
-        .scripts_fd = -1,
         .listen_fd = http->listener.fd,
         .unavailable = "the application has not started; see the error that "
                        "`moontide dev` has printed"};
@@ -118,7 +106,5 @@ void dev_http_stop(struct dev_http *http)
     (void)eventfd_write(http->options.stop_fd, 1);
     pthread_join(http->thread, NULL);
     close(http->options.stop_fd);
-    if (http->options.unavailable == NULL)
-        script_store_close(&http->store);
     http->runs = false;
 }

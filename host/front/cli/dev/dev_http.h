@@ -16,7 +16,6 @@ struct dev_http {
     bool needs_tokens;
     bool runs;
     pthread_t thread;
-    struct script_store store;
     struct admin_shared shared;
     struct admin_options options;
 };

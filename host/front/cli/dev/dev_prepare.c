@@ -5,7 +5,7 @@
 #include "app/feature.h"
 #include "engine/rows/former.h"
 #include "engine/rows/shadow.h"
-#include "feature/jobs/job_gap_store.h"
+#include "feature/jobs/job_subscribe.h"
 #include "front/cli/dev/dev_advice.h"
 #include "front/cli/dev/dev_derived.h"
 #include "front/cli/dev/dev_effects.h"
@@ -22,6 +22,7 @@ static enum status make_plan(const struct dev_change *change, struct plan *plan,
     *plan = (struct plan){.app = change->app,
                           .script = change->app->script,
                           .occasion = PLAN_PREVIEW,
+                          .is_edit = true,
                           .skips_sources = true};
     return plan_make(plan, diag);
 }
@@ -213,9 +214,8 @@ static enum status drop_findings_of_events(struct plan *plan, struct diag *diag)
 
 static bool concerns_position(enum change c)
 {
-    return c == CHANGE_KEY || c == CHANGE_UNEVEN || c == CHANGE_NO_MOVE ||
-           c == CHANGE_LIKELY_RENAME || c == CHANGE_REPEATS ||
-           c == CHANGE_ARCHIVED;
+    return c == CHANGE_KEY || c == CHANGE_NO_MOVE ||
+           c == CHANGE_LIKELY_RENAME || c == CHANGE_ARCHIVED;
 }
 
 /* The default for any finding that blocks a listener, saga or route: a saga
@@ -231,12 +231,13 @@ static enum status unblock(struct dev_change *change, const struct plan *plan,
     if (d == NULL || declaration_is_projection(d) ||
         f->change == CHANGE_QUERY || f->change == CHANGE_ENVIRONMENT ||
         f->change == CHANGE_LISTENER_TABLE ||
-        plan_verdict(f->change, PLAN_RELOAD) < VERDICT_HALT)
+        plan_verdict(f->change) < VERDICT_HALT)
         return STATUS_OK;
     if (round == 0 && d->kind == DECLARATION_SAGA &&
         !concerns_position(f->change))
         return dev_stranded_sagas(change, d, plan, f->change, diag);
-    if (plan_verdict(f->change, PLAN_START) < VERDICT_HALT)
+    if (f->change == CHANGE_STRANDED || f->change == CHANGE_DEADLINE ||
+        f->change == CHANGE_STATE)
         return STATUS_OK;
     return dev_change_unsubscribe(
         change, &(struct consumer_name){declaration_consumer_type(d), d->name},
@@ -275,12 +276,9 @@ enum status dev_prepare(struct dev_change *change, struct diag *diag)
 
     if (status == STATUS_OK)
         status = feature_run(FEATURE_CHECK_SCRIPTS, app, app->script, diag);
-    /* An undo or a switch of branches is an edit, and not a rollback. */
-    if (status == STATUS_OK)
-        status = release_forget(&change->state, app->script, diag);
     /* A handler that was commented out for a while is owed no jobs. */
     if (status == STATUS_OK)
-        status = job_gap_store_clear(&change->state, diag);
+        status = job_subscribe_clear(app, diag);
     if (status == STATUS_OK && change->switched)
         status = forget_sources(change, diag);
     if (status == STATUS_OK)

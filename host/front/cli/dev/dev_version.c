@@ -39,8 +39,8 @@ enum status dev_version_settings(const struct cli *cli, const char *database,
         return status;
     settings_admin_drop_unset(&settings->admin);
     settings->features = features_all;
-    settings
-        ->deploy_keep_missed_us = 0; /* handlers come and go with each save */
+    /* Handlers come and go with each save, which must cause no dead letters. */
+    settings->deploy_keep_missed_us = -1;
     settings->log_format = LOG_JSON; /* for dev_log.h */
     settings->isolated = !cli_given(cli, "connect");
     settings->outbox_relay |= settings->isolated;

@@ -104,9 +104,11 @@ static void consumer_members(struct result *r, const void *value)
     if (declaration_is_projection(d)) {
         result_integer(r, "revision", d->revision);
         result_string(r, "on_change",
-                      d->rebuild_on_change ? "rebuild"
-                      : d->side_by_side    ? "side-by-side"
-                                           : "halt");
+                      d->rebuild_on_change        ? "rebuild"
+                      : d->side_by_side           ? "side-by-side"
+                      : d->follows_code           ? "follow"
+                      : d->fingerprint.binds_code ? "halt"
+                                                  : "continue");
         result_object(r, "fingerprint",
                       RESULT_OF(struct fingerprint, fingerprint_members),
                       &d->fingerprint);

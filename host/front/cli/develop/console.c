@@ -4,6 +4,9 @@
 
 #include "base/secrets.h"
 #include "driver/db/url.h"
+#include "front/cli/scripts.h"
+#include "script/vm/app_merge.h"
+#include "store/schema/schema.h"
 
 #include <errno.h>
 #include <lauxlib.h>
@@ -14,6 +17,7 @@ struct console {
     struct cli *cli;
     const struct settings *settings;
     struct buffer database; /* does not depend on the working folder */
+    struct buffer bundle;   /* empty if no scripts load */
     struct buffer masked;   /* the last result of console_mask */
     int exit_code;
 };
@@ -128,6 +132,7 @@ static void push_configuration(lua_State *L, const struct console *console)
     lua_newtable(L);
     set_string(L, "database", console->database.data);
     set_string(L, "scripts", settings->scripts);
+    set_string(L, "application", settings->application);
     set_number(L, "partitions", settings->partitions);
     set_number(L, "batch", settings->batch);
     set_boolean(L, "jit", settings->jit);
@@ -137,9 +142,13 @@ static void push_configuration(lua_State *L, const struct console *console)
     set_keep(L, "sagas", settings->sagas_keep_us);
     set_keep(L, "inbox", settings->inbox_keep_us);
     push_limits(L, settings);
+    lua_newtable(L);
+    if (settings->deploy_key[0] != '\0')
+        set_string(L, "key", settings->deploy_key);
+    lua_setfield(L, -2, "deploy");
     set_list(L, "grants", settings->grants);
     set_list(L, "modules", settings->inputs.modules);
-    script_inputs_push_config(L, &settings->inputs);
+    app_merge_push(L, &settings->inputs);
     lua_setfield(L, -2, "app");
     push_secrets(L, settings->inputs.secrets);
     push_schema(L, settings);
@@ -192,7 +201,7 @@ static int run_console(lua_State *L)
     lua_getglobal(L, "require");
     lua_pushstring(L, "moontide.core");
     lua_call(L, 1, 1);
-    script_inputs_push_config(L, &console->settings->inputs);
+    app_merge_push(L, &console->settings->inputs);
     lua_setfield(L, -2, "config");
     lua_getfield(L, -1, "host");
     push_configuration(L, console);
@@ -200,7 +209,12 @@ static int run_console(lua_State *L)
     /* open the host lazily, so that inspecting a halted consumer does not
      * restart it */
     lua_pushboolean(L, 1);
-    lua_call(L, 3, 1);
+    lua_pushnil(L);
+    if (console->bundle.len > 0)
+        lua_pushlstring(L, console->bundle.data, console->bundle.len);
+    else
+        lua_pushnil(L);
+    lua_call(L, 5, 1);
     lua_remove(L, -2);
 
     lua_pushlightuserdata(L, console->cli);
@@ -211,6 +225,25 @@ static int run_console(lua_State *L)
     lua_call(L, 4, 1);
     console->exit_code = (int)lua_tointeger(L, -1);
     return 0;
+}
+
+/* The console's own host creates a missing database, and reports bad scripts.
+ */
+static enum status choose_scripts(struct console *console, struct diag *diag)
+{
+    struct application app;
+    enum status status = cli_open(
+        console->cli, APPLICATION_ROWS | CLI_OPTIONAL_SCRIPTS, &app, diag);
+
+    if (status == STATUS_UNAVAILABLE ||
+        (status != STATUS_OK && schema_is_absent(diag)))
+        status = scripts_load(console->cli, &app, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (app.script != NULL)
+        script_bundle(app.script, &console->bundle);
+    application_close(&app);
+    return STATUS_OK;
 }
 
 static enum status open_console(struct cli *cli, struct diag *diag)
@@ -226,9 +259,12 @@ static enum status open_console(struct cli *cli, struct diag *diag)
                         strerror(errno));
     db_url_resolve(console.settings->database, here, &console.database);
     free(here);
-    status = lua_runtime_run(&runtime, diag);
+    status = choose_scripts(&console, diag);
+    if (status == STATUS_OK)
+        status = lua_runtime_run(&runtime, diag);
     if (status == STATUS_OK)
         cli->exit_code = console.exit_code;
+    buffer_free(&console.bundle);
     buffer_free(&console.masked);
     buffer_free(&console.database);
     return status;

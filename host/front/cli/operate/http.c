@@ -16,7 +16,6 @@ enum status cli_http(struct cli *cli, struct diag *diag)
 {
     struct admin_options options = {
         .settings = &cli->settings,
-        .scripts_fd = WORKER_SCRIPTS_FD,
         .listen_fd = HTTP_LISTEN_FD,
         .quiet = cli->quiet,
     };

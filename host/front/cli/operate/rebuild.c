@@ -36,10 +36,8 @@ static const char *side_by_side_sentence(const struct rebuild_order *order,
                "rebuild it again, which drops the previous table";
     if (!changed)
         return "is already being rebuilt side by side: nothing changed";
-    return order->rollback ? "will return to its previous table, on a host "
-                             "that runs these scripts"
-                           : "will be rebuilt side by side, on a host that "
-                             "runs these scripts";
+    return order->rollback ? "will return to its previous table"
+                           : "will be rebuilt side by side";
 }
 
 static void print_rebuilt(struct buffer *out, const struct rebuild_keys *order,
@@ -74,7 +72,7 @@ static void print_rebuilt(struct buffer *out, const struct rebuild_keys *order,
     if (rebuilt->left_out > 0) {
         buffer_append_string(out, "; it left out ");
         operator_count(out, rebuilt->left_out, "skipped message");
-        buffer_append_string(out, ", which a full rebuild would replay");
+        buffer_append_string(out, ", which --replay-skipped would replay");
     }
 }
 
@@ -100,7 +98,7 @@ static void print_sentence(struct buffer *out,
     else
         buffer_printf(out,
                       "is reset and will replay up to position %" PRId64
-                      " (epoch %" PRId64 ") on a host that runs these scripts",
+                      " (epoch %" PRId64 ")",
                       report->result.replay_through, report->result.epoch);
     if (report->table != NULL)
         buffer_printf(out, "; its table was %s", report->table);
@@ -120,10 +118,6 @@ static void print_notes(struct buffer *out, const struct rebuild_notes *notes)
                       "rows\n",
                       notes->ndropped == 1 ? "that type" : "those types");
     }
-    if (notes->needs_reload)
-        buffer_append_string(out, "note: the running hosts have other scripts, "
-                                  "so the rebuild waits for `moontide "
-                                  "reload`\n");
 }
 
 static void print_result(struct cli *cli, const struct op_call *call)
@@ -158,9 +152,9 @@ struct waiting {
 /* A running host needs a few polls to notice a new shadow consumer. */
 #define POLLS_WITHOUT_SHADOW_HOST 15
 
-static bool is_side_by_side(struct cli *cli)
+static bool is_side_by_side(const struct rebuild_progress *progress)
 {
-    return cli_given(cli, "side-by-side") || cli_given(cli, "rollback");
+    return progress->id[0] != '\0';
 }
 
 static void report_no_host(struct cli *cli, struct waiting *waiting,
@@ -168,7 +162,7 @@ static void report_no_host(struct cli *cli, struct waiting *waiting,
                            const struct rebuild_progress *now,
                            const char *consumer)
 {
-    int polls = is_side_by_side(cli) ? POLLS_WITHOUT_SHADOW_HOST
+    int polls = is_side_by_side(now) ? POLLS_WITHOUT_SHADOW_HOST
                                      : POLLS_WITHOUT_HOST;
 
     if (now->hosts > 0) {
@@ -183,8 +177,7 @@ static void report_no_host(struct cli *cli, struct waiting *waiting,
     fprintf(
         cli->err,
         "no host runs projection '%s': its replay stays at position %" PRId64
-        " of %" PRId64 " until a host loads these scripts (`moontide run` or "
-        "`moontide reload`); still waiting\n",
+        " of %" PRId64 " until a host starts (`moontide run`); still waiting\n",
         consumer, now->done, now->through);
 }
 
@@ -211,21 +204,18 @@ static void report_no_move(struct cli *cli, struct waiting *waiting,
             consumer);
 }
 
-static enum status read_progress(struct cli *cli, struct application *app,
-                                 const char *consumer,
+static enum status read_progress(struct application *app, const char *consumer,
                                  struct rebuild_progress *now,
                                  struct diag *diag)
 {
     const struct rebuild_progress before = *now;
-    enum status status;
+    const enum status status = side_by_side_progress(app, consumer, now, diag);
 
-    if (!is_side_by_side(cli))
+    if (status == STATUS_OK && !now->replaying && !is_side_by_side(&before))
         return rebuild_progress_read(app, consumer, now, diag);
-    status = side_by_side_progress(app, consumer, now, diag);
     if (status != STATUS_OK)
         *now = before;
-    else if (!now->replaying && before.id[0] != '\0' &&
-             strcmp(before.id, now->id) != 0)
+    else if (!now->replaying && strcmp(before.id, now->id) != 0)
         return diag_set(diag, STATUS_FAILED,
                         "the rebuild of projection '%s' was cancelled",
                         consumer);
@@ -244,7 +234,7 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
 
     progress_start(&shown, cli, "positions");
     while (status == STATUS_OK && !*stop) {
-        status = read_progress(cli, app, consumer, &now, diag);
+        status = read_progress(app, consumer, &now, diag);
         if (status == STATUS_CONFLICT)
             status = STATUS_OK;
         else if (!now.replaying && now.state != CONSUMER_REBUILDING)
@@ -347,15 +337,22 @@ static enum status run_operation(struct cli *cli, struct diag *diag)
 enum status cli_rebuild(struct cli *cli, struct diag *diag)
 {
     bool wait = cli_given(cli, "wait");
+    const bool immediate = cli_given(cli, "cancel") || cli_given(cli, "key") ||
+                           cli_given(cli, "keys-from");
     struct application app;
     enum status status;
 
-    if (wait && (cli_given(cli, "cancel") || cli_given(cli, "key") ||
-                 cli_given(cli, "keys-from")))
+    if (wait && immediate)
         return diag_set(diag, STATUS_USAGE,
                         "--wait cannot be combined with --cancel, --key or "
                         "--keys-from, which take effect immediately");
+    if (!immediate && !cli_given(cli, "finish"))
+        cli->scripts.rebuilds = cli->args[0];
+    cli->scripts.deploys = cli_given(cli, "deploy")     ? CLI_DEPLOYS_ANY
+                           : cli_given(cli, "rollback") ? CLI_DEPLOYS_RESTORED
+                                                        : CLI_DEPLOYS_NEW;
     status = run_operation(cli, diag);
+    cli->scripts.deploys = CLI_DEPLOYS_NOTHING;
     if (status != STATUS_OK || !wait)
         return status;
     status = cli_open(cli, APPLICATION_ROWS | APPLICATION_SCRIPTS, &app, diag);

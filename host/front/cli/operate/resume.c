@@ -37,5 +37,7 @@ enum status cli_resume(struct cli *cli, struct diag *diag)
 {
     static const char *const positional[] = {"consumer", NULL};
 
+    if (cli_given(cli, "accept"))
+        cli->scripts.deploys = CLI_DEPLOYS_NEW;
     return operator_run(cli, positional, print_result, diag);
 }

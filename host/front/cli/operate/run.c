@@ -4,6 +4,7 @@
 #include "front/cli/stop.h"
 #include "front/cli/streams.h"
 
+#include "app/config/release_link.h"
 #include "base/path.h"
 #include "base/telemetry/tracer.h"
 #include "driver/db/db.h"
@@ -91,12 +92,12 @@ static enum status run_until_idle(struct cli *cli, struct host *host,
 
 static enum status run_forever(struct application *app, struct host *host,
                                const volatile sig_atomic_t *stop,
-                               size_t consumers, struct diag *diag)
+                               struct diag *diag)
 {
     enum status status;
 
     log_write(&app->log, LOG_INFO, NULL, "running %zu consumers on %s",
-              consumers, db_url_shown(app->db));
+              host_release_consumers(host), db_url_shown(app->db));
     status = host_run(host, stop, diag);
     if (status == STATUS_STOPPED)
         status = STATUS_OK;
@@ -105,27 +106,29 @@ static enum status run_forever(struct application *app, struct host *host,
     return status;
 }
 
+static void on_report(void *monitor, const struct host_release_report *report)
+{
+    monitor_ready(monitor, report->ready, report->consumers);
+}
+
 static enum status run_application(struct cli *cli, struct application *app,
-                                   struct start *start,
-                                   const struct monitor *monitor,
+                                   struct start *start, struct monitor *monitor,
                                    struct diag *diag)
 {
-    const struct host_options options = {.slot = monitor_slot(monitor)};
+    const struct host_options options = {.slot = monitor_slot(monitor),
+                                         .reports = on_report,
+                                         .reports_arg = monitor};
     struct diag close_diag = {.status = STATUS_OK};
     struct host *host;
-    size_t consumers = 0;
     enum status status = start_host(start, app, &options, &host, diag);
     enum status closed;
 
     if (status != STATUS_OK)
         return status;
-    (void)script_declarations(app->script, &consumers);
-    consumers += script_event_types(app->script)->nlisteners;
-    monitor_ready(monitor, consumers);
     if (cli_given(cli, "until-idle"))
         status = run_until_idle(cli, host, start->stop, diag);
     else
-        status = run_forever(app, host, start->stop, consumers, diag);
+        status = run_forever(app, host, start->stop, diag);
     closed = host_close(host, &close_diag);
     if (status == STATUS_OK && closed != STATUS_OK) {
         status = closed;
@@ -139,7 +142,8 @@ static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
 {
     const struct settings *settings = &cli->settings;
     struct start start = {.stop = stop_on_signals(),
-                          .levels = cli_given(cli, "until-idle")};
+                          .until_idle = cli_given(cli, "until-idle"),
+                          .insists = cli_given(cli, "until-idle")};
     const struct monitor_options monitor_options = {
         .log = {.out = stderr,
                 .level = settings->log_level,
@@ -160,13 +164,14 @@ static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
     if (cli_given(cli, "until-idle"))
         cli->keep_log_until = start.stop;
     status = start_application(&start, settings,
-                               APPLICATION_DATABASE | APPLICATION_SCRIPTS |
+                               APPLICATION_DATABASE | APPLICATION_EVENT_TYPES |
                                    APPLICATION_TABLES,
                                TEXT_NONE, &app, diag);
     if (status == STATUS_OK) {
         if (cli->quiet && app.log.level < LOG_WARN)
             app.log.level = LOG_WARN;
-        script_log_warnings(app.script, &app.log);
+        if (app.script != NULL)
+            script_log_warnings(app.script, &app.log);
         app.telemetry.tracer = tracer_open(&app.log, NULL);
         status = run_application(cli, &app, &start, monitor, diag);
         tracer_close(app.telemetry.tracer);
@@ -230,7 +235,8 @@ static void log_unset_variables(const struct settings *settings,
     buffer_free(&list);
 }
 
-static void log_settings(const struct settings *settings, bool quiet)
+static enum status check_settings(const struct settings *settings, bool quiet,
+                                  struct diag *diag)
 {
     const struct clock clock = {.offset_us = settings->clock_offset_us};
     const struct log log = {.out = stderr,
@@ -241,6 +247,7 @@ static void log_settings(const struct settings *settings, bool quiet)
     warn_of_short_lease(settings, &log);
     if (!quiet)
         log_unset_variables(settings, &log);
+    return release_link_check(settings, &log, diag);
 }
 
 static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
@@ -256,6 +263,8 @@ static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
                              &workers, diag);
     if (status == STATUS_OK)
         status = streams_queue_log(cli, diag);
+    if (status == STATUS_OK)
+        status = check_settings(options.settings, cli->quiet, diag);
     if (status != STATUS_OK)
         return status;
     settings_pin_database(&cli->settings);
@@ -263,22 +272,25 @@ static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
     if (refused != NULL)
         return diag_set(diag, STATUS_USAGE, "--workers %d: %s", (int)workers,
                         refused);
-    log_settings(options.settings, cli->quiet);
+
     options.listen = cli_value(cli, "listen");
     if (options.listen == NULL && !cli_given(cli, "until-idle") &&
         options.settings->admin.listen[0] != '\0')
         options.listen = options.settings->admin.listen;
     /* other processes cannot see an in-memory database */
-    if (workers == 0 || cli_given(cli, "until-idle") ||
-        db_url_is_memory(options.settings->database))
-        return options.listen == NULL
-                   ? run_here(cli, hangup_fd, diag)
-                   : diag_set(diag, STATUS_USAGE,
-                              "the HTTP server needs worker processes; it "
-                              "cannot run with workers = 0, --until-idle or an "
-                              "in-memory database");
-    options.workers = (int)workers;
-    return supervise(&options, diag);
+    if (workers > 0 && !cli_given(cli, "until-idle") &&
+        !db_url_is_memory(options.settings->database)) {
+        options.workers = (int)workers;
+        if (cli_given(cli, "watch"))
+            cli->settings.reload_watch = SETTINGS_WATCH_SAVES;
+        return supervise(&options, diag);
+    }
+    if (options.listen == NULL && !cli_given(cli, "watch"))
+        return run_here(cli, hangup_fd, diag);
+    return diag_set(diag, STATUS_USAGE,
+                    "%s needs worker processes; it cannot run with workers = "
+                    "0, --until-idle or an in-memory database",
+                    options.listen != NULL ? "the HTTP server" : "--watch");
 }
 
 enum status cli_run(struct cli *cli, struct diag *diag)

@@ -9,6 +9,7 @@
 #include "app/status/status_plan.h"
 #include "app/status/status_rate.h"
 #include "base/backoff.h"
+#include "front/cli/scripts.h"
 
 #define WATCH_DEFAULT (2 * CLOCK_SECOND)
 #define WATCH_MIN     (CLOCK_SECOND / 10)
@@ -170,57 +171,56 @@ static enum status watch(struct poll_state *poll_state, int64_t interval,
 static enum status open_database(struct cli *cli, struct application *app,
                                  struct diag *diag)
 {
-    enum status status = cli_open(cli, APPLICATION_READ_ONLY, app, diag);
+    const unsigned needs = APPLICATION_READ_ONLY | CLI_OPTIONAL_SCRIPTS;
+    struct diag ignored; /* the report then uses the local files */
+    enum status status = cli_open(cli, needs, app, diag);
 
     if (status == STATUS_OK || !db_is_lock_timeout(diag))
         return status;
-    status = cli_open(cli, 0, app, diag);
+    status = scripts_load(cli, app, diag);
     if (status != STATUS_OK)
         return status;
     status = status_lock_connect(app, diag);
-    if (status != STATUS_OK)
+    if (status == STATUS_OK)
+        (void)!scripts_choose(cli, needs, app, &ignored);
+    else
         application_close(app);
     return status;
 }
 
 enum status cli_status(struct cli *cli, struct diag *diag)
 {
-    struct diag script_diag = {.status = STATUS_OK};
     struct application app;
-    struct application scripts;
     struct poll_state poll_state = {
         .cli = cli,
         .app = &app,
         .request = {.consumer = cli->nargs > 0 ? cli->args[0] : NULL,
                     .lacks_names = true,
-                    .checks_disk = true,
-                    .local_files = true},
+                    .checks_disk = true},
         .stop = stop_on_signals(),
     };
     int64_t interval;
     enum status status = watch_interval(cli, &interval, diag);
-    bool loaded;
 
+    cli->scripts.noted = true; /* the report has that note */
     if (status == STATUS_OK)
         status = open_database(cli, &app, diag);
     if (status != STATUS_OK)
         return status;
+    if (cli->scripts.files[0] != '\0' ||
+        (app.script != NULL && cli->scripts.error.status != STATUS_OK))
+        poll_state.request.files = cli->scripts.files;
     /* a broken script is shown as a problem and does not prevent the report */
-    loaded = cli_open(cli, APPLICATION_SCRIPTS, &scripts, &script_diag) ==
-             STATUS_OK;
-    poll_state.request.script = loaded ? scripts.script : NULL;
-    app.script = loaded ? scripts.script : NULL; /* borrowed, for sources */
-    if (loaded)
+    poll_state.request.script = app.script;
+    if (app.script != NULL)
         poll_state.request.declarations = script_declarations(
-            scripts.script, &poll_state.request.ndeclarations);
+            app.script, &poll_state.request.ndeclarations);
     else
-        poll_state.request.script_error = script_diag.message;
+        poll_state.request.script_error = cli->scripts.error.message;
 
     status = cli_given(cli, "watch") ? watch(&poll_state, interval, diag)
                                      : show_once(&poll_state, diag);
-    app.script = NULL;
-    if (loaded)
-        application_close(&scripts);
+
     application_close(&app);
     return status;
 }

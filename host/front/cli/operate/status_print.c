@@ -3,6 +3,7 @@
 #include "app/deploy/facts/script_version.h"
 #include "app/deploy/plan/plan.h"
 #include "app/status/status_code.h"
+#include "app/status/status_release.h"
 #include "feature/archive/status_streams.h"
 #include "feature/inbox/status_inbox.h"
 #include "feature/jobs/status_jobs.h"
@@ -36,7 +37,7 @@ static void print_problems(FILE *out, bool color,
     buffer_free(&line);
 }
 
-/* The note about other files leads, because it qualifies all problems. */
+/* The note about other files leads, because the report is not about them. */
 static void print_notes(FILE *out, const struct status_report *report,
                         bool leading)
 {
@@ -475,20 +476,36 @@ static void print_inboxes(FILE *out, bool color,
     output_table_end(&table, out);
 }
 
-static void print_scripts(FILE *out, const struct status_report *report)
+static void print_host(FILE *out, const struct status_report *report,
+                       const struct status_host *host)
 {
-    for (size_t i = 0; i < report->nscripts; i++) {
-        const struct status_script *script = &report->scripts[i];
-        char since[CLOCK_TEXT_SIZE];
-        struct buffer line = BUFFER_EMPTY;
+    char since[CLOCK_TEXT_SIZE];
+    struct buffer line = BUFFER_EMPTY;
 
-        output_safe(&line, text_of(script->host));
-        fprintf(out, "%sscripts %.*s running on %s since ", i == 0 ? "\n" : "",
-                SCRIPT_VERSION_SHOWN, script->version, line.data);
-        clock_format(script->since, since);
-        fprintf(out, "%.19s\n", since);
-        buffer_free(&line);
-    }
+    clock_format(host->since, since);
+    buffer_append_string(&line, "host ");
+    output_safe(&line, text_of(host->machine));
+    buffer_printf(&line, " %s %.*s since %.19s",
+                  host->standby != NULL ? "cannot run" : "runs",
+                  SCRIPT_VERSION_SHOWN, host->release, since);
+    if (status_release_differs(report, host))
+        buffer_printf(&line, "; it has the files of %.*s", SCRIPT_VERSION_SHOWN,
+                      host->files);
+    fprintf(out, "%s\n", line.data);
+    buffer_free(&line);
+}
+
+static void print_release(FILE *out, const struct status_report *report)
+{
+    const struct release_row *current = &report->head.current;
+
+    if (current->number == 0)
+        return;
+    fprintf(out, "\nrelease %.*s is current (deployment %lld, by %s)\n",
+            SCRIPT_VERSION_SHOWN, current->digest, (long long)current->number,
+            release_origin_word(current->origin));
+    for (size_t i = 0; i < report->nhosts; i++)
+        print_host(out, report, &report->hosts[i]);
 }
 
 void status_print(const struct status_report *report, bool alone, bool hints,
@@ -529,7 +546,7 @@ void status_print(const struct status_report *report, bool alone, bool hints,
         print_compactions(out, color, report);
         print_streams(out, color, report);
         print_archives(out, color, report);
-        print_scripts(out, report);
+        print_release(out, report);
     }
     for (size_t i = 0; alone && i < report->nconsumers; i++) {
         print_owners(out, color, &report->consumers[i]);

@@ -5,6 +5,15 @@ static void print_result(struct cli *cli, const struct op_call *call)
     const struct operate_result *result = call->data;
     struct buffer sentence = BUFFER_EMPTY;
 
+    if (strcmp(result->type, OPERATE_JOB_HANDLER) == 0) {
+        buffer_printf(
+            &sentence, "is unsubscribed%s; removed: ",
+            result->gone ? "" : " from the types that it no longer handles");
+        operator_count(&sentence, result->undelivered, "job");
+        operator_print(cli, result, sentence.data);
+        buffer_free(&sentence);
+        return;
+    }
     buffer_append_string(&sentence, "is unsubscribed");
     if (!result->gone)
         buffer_printf(&sentence, " from '%s'", op_text(call, "source"));

@@ -12,7 +12,6 @@ enum status cli_worker(struct cli *cli, struct diag *diag)
 {
     struct worker_options options = {
         .instance_id = cli_value(cli, "instance"),
-        .scripts = cli_value(cli, "scripts"),
         .quiet = cli->quiet,
         .replaces = cli_given(cli, "replaces"),
         .deployed = cli_given(cli, "deployed"),

@@ -4,8 +4,7 @@
 local moontide = require "moontide"
 local t = moontide.types
 
-local MENDED = false -- scripts/faults makes copies of this file with true
-local PASSED = { states = {}, notes = {} } -- and with what was passed over
+local PASSED = { states = {}, notes = {} } -- scripts/faults lists the skipped messages in a copy of this file
 
 local RETRY = { attempts = 12, delay = "20ms", factor = 1.5, max_delay = "40ms", jitter = 0.5 }
 local WORK = 200000 -- turns of a loop: some time that a kill can fall into
@@ -18,7 +17,7 @@ end
 -- After the effect, which has to be undone.
 local function try(name, event, ctx)
   local failures = fails(name, event)
-  if MENDED or failures == 0 then return end
+  if moontide.config.mended or failures == 0 then return end
   ctx.log.warn("attempt", { n = event.payload.n, attempt = ctx.attempt })
   if ctx.attempt > 1 then
     for _ = 1, WORK do end
@@ -49,6 +48,7 @@ end
 
 return {
   moontide.projection "states" {
+    on_change = "continue",
     retry = RETRY,
     on_error = decide,
     fields = { applied = t.integer() },
@@ -65,6 +65,7 @@ return {
     },
   },
   moontide.sql_projection "notes" {
+    on_change = "continue",
     retry = RETRY,
     on_error = decide,
     tables = { sqlite = "sql/sqlite.sql", postgres = "sql/postgres.sql", mysql = "sql/mysql.sql" },

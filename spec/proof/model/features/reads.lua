@@ -1,4 +1,4 @@
---- ctx:read returns the row of its own projection and key, and unique values change owners in any rebuild.
+--- ctx:read returns the current row of its own projection and key, and unique values change owners in any rebuild.
 local kit = require "kit"
 
 kit.script [[
@@ -53,7 +53,25 @@ function actions.read()
   end
 end
 
-function actions.rebuild() host:rebuild "desk" end
+function actions.rebuild() host:rebuild("desk", { in_place = kit.maybe(true, 0.7) }) end
+
+function actions.read_during_lag()
+  actions.move()
+  actions.read()
+end
+
+function actions.read_during_replay()
+  host:rebuild("desk", { in_place = true })
+  actions.read()
+end
+
+function actions.read_during_pause()
+  host:call("consumers.pause", { consumer = "desk" })
+  actions.read_during_lag()
+  pcall(host.run, host)
+  host:call("consumers.resume", { consumer = "desk" })
+  host:advance "2s"
+end
 
 function actions.read_topic()
   local last = 0

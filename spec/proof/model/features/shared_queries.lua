@@ -1,11 +1,10 @@
---- Consumers that run queries may share a transaction. Each must see what it would see if all committed alone, in the
---- order of their declarations, and only its own failure may count against it (docs/reference/rules/hosts.md).
+--- Consumers that run queries commit alone. Each must see the rows of those before it, in the order of their
+--- declarations, and only its own failure may count against it (docs/reference/rules/hosts.md).
 local kit = require "kit"
 
 local KINDS = { "sql", "keyed", "listener", "saga" }
 local consumers, kind = {}, kit.pick(KINDS)
 for i = 1, 8 do
-  -- Neighbours of one kind can share, and a listener with a rate stays alone between them.
   kind = i > 2 and kit.maybe(kit.pick(KINDS), 0.4) or kind
   consumers[i] = { name = "c" .. i, kind = i > 2 and kit.maybe("paced", 0.1) or kind }
 end
@@ -34,7 +33,6 @@ local ACTS = {
     ctx:query "SELECT 1"
     error "planned"
   end,
-  -- In a group, the query sends the first row before the savepoint that the update sets.
   mixed = function(ctx)
     ctx:execute "INSERT INTO done VALUES ('lost', 0, '')"
     ctx:query "SELECT 1"
@@ -97,7 +95,6 @@ local function append(n, odds)
   kit.run()
 end
 
--- After a failure, the members of its group commit alone for a while. A new host lets them share again.
 for first = 1, 61, 4 do
   host = kit.start()
   host.core:live()

@@ -8,13 +8,15 @@ local function apply(state, event)
   note(state, event)
 end
 return {
-  moontide.projection "lists" { source = "event-capture", key = key, retry = { attempts = 1 }, on = { Added = apply } },
+  moontide.projection "lists" { source = "event-capture", key = key, retry = { attempts = 1 }, on_change = "continue",
+    on = { Added = apply } },
   moontide.projection "lenient" { source = "event-capture", on_missing_history = "continue", on = { Added = note } },
 }]]
 local SETTINGS = { capture = { max_age = "1d", force = true } }
 
 -- The number of an event is its position. `first` is the first that retention has kept.
 local state, position, first, last, seen, lenient, bad = "RUNNING", 0, 1, 0, {}, {}, {}
+local skipped = {} -- by an operator, which a rebuild honours
 local values, actions = { version = 0, repaired = 0 }, {}
 kit.script(SCRIPT, values)
 local host = kit.start(SETTINGS)
@@ -37,6 +39,8 @@ local function check()
   while state == "RUNNING" and position < last do
     if position + 1 < first then
       state = "MISSING_HISTORY"
+    elseif skipped[position + 1] then
+      position = position + 1
     elseif bad[position + 1] and position + 1 > values.repaired then
       state = "APPLY_ERROR"
     else
@@ -64,9 +68,7 @@ end
 function actions.pause() operate(state == "RUNNING" and "PAUSED" or state, "pause") end
 
 function actions.resume()
-  if state == "MISSING_HISTORY" or state == "DECLARATION_CHANGED" then
-    return kit.refused("accept", "resume", "lists")
-  end
+  if state == "MISSING_HISTORY" then return kit.refused("accept", "resume", "lists") end
   operate("RUNNING", "resume")
 end
 
@@ -78,7 +80,10 @@ end
 function actions.resume_past()
   local options = { past = true, every_key = kit.maybe(true) }
   if state ~= "RUNNING" and state ~= "APPLY_ERROR" then return kit.refused("lists", "resume", "lists", options) end
-  if state == "APPLY_ERROR" then position = position + 1 end
+  if state == "APPLY_ERROR" then
+    position = position + 1
+    skipped[position] = true
+  end
   operate("RUNNING", "resume", options)
 end
 
@@ -97,10 +102,10 @@ end
 
 function actions.change_key()
   if state ~= "RUNNING" then return end
-  values.version, state = values.version + 1, "DECLARATION_CHANGED"
+  values.version = values.version + 1
   kit.script(SCRIPT, values)
   kit.refused("accept", "reload")
-  host = kit.start(SETTINGS)
+  host:reload { accept = true }
 end
 
 --- The handler is repaired first, so that the replay ends.
@@ -114,12 +119,14 @@ function actions.rebuild()
     kit.refused("lists", "rebuild", "lists", kit.pick { {}, { key = "k" }, { side_by_side = true } })
     operate("RUNNING", "rebuild", { force = true })
   elseif kit.maybe(true) then
-    operate("RUNNING", "rebuild")
+    local forgets = kit.maybe(true, 0.3)
+    operate("RUNNING", "rebuild", { replay_skipped = forgets, in_place = true })
+    if forgets then skipped = {} end
   else
     if state ~= "PAUSED" then kit.refused("pause", "unsubscribe", "lists") end
     kit.has("unsubscribe", { gone = true, checkpoints_removed = 3 },
       host:unsubscribe("lists", { force = state ~= "PAUSED" }))
-    host, state = kit.start(SETTINGS), "RUNNING"
+    host, state, skipped = kit.start(SETTINGS), "RUNNING", {}
   end
   -- A replay that ends within the gap leaves the old row.
   position, seen = first - 1, position < first and seen or {}

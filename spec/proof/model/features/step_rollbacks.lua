@@ -1,5 +1,5 @@
 --- A step with nothing to undo is rolled out and back, at a random place among the others, while sagas are active.
--- If it replaces a step, or the old scripts read its reply, the saga type stalls while a saga awaits a missing step.
+-- It may replace another step. If the old scripts read its reply, they are refused while a saga awaits it.
 local kit = require "kit"
 
 local SCRIPT = [[
@@ -19,27 +19,32 @@ if CHANGE == "replaces" then table.insert(OLD, PLACE, "wave") end
 local steps, orders, commands, actions = OLD, {}, {}, {}
 
 ---@param names string[]
-local function start(names)
+local function write(names)
   local handles = names == OLD and CHANGE == "takes a type"
   kit.script(SCRIPT, { names = table.concat(names, " "),
     on = handles and '{ ["greet.Done"] = function() end }' or "nil" })
+end
+
+---@param names string[]
+local function start(names)
+  write(names)
   kit.start()
 end
 
 start(OLD)
 kit.run()
 
----@param order table
+---@param step string?
 ---@return boolean
-local function is_suspended(order) return steps == OLD and order.awaits == "greet" end
+local function is_absent(step) return step == (steps == OLD and "greet" or "wave") end
 
 ---@param order table
 local function continue(order)
-  local names, next_step = order.awaits == "greet" and NEW or steps, 1
-  for i, name in ipairs(names) do
+  local next_step = is_absent(order.awaits) and PLACE or 1
+  for i, name in ipairs(steps) do
     if name == order.awaits then next_step = i + 1 end
   end
-  order.awaits, order.times_out = names[next_step], true
+  order.awaits, order.overdue = steps[next_step], false
   commands[order.id] = order.awaits and { order.awaits }
 end
 
@@ -56,17 +61,19 @@ function actions.reply()
   for _, order in ipairs(orders) do
     if order.awaits and kit.maybe(true) then
       kit.append(order.id, order.awaits .. ".Done", { order = order.id })
-      if is_suspended(order) then order.passed = true else continue(order) end
+      if is_absent(order.awaits) then order.passed = order.awaits else continue(order) end
     end
   end
 end
 
---- The replies that the old scripts have passed are dead letters once the step is back.
+--- The replies that the other scripts have passed are dead letters once the step is back.
 function actions.retry()
-  if steps == OLD then return end
   kit.host:retry { consumer = "order" }
   for _, order in ipairs(orders) do
-    if order.passed and order.awaits == "greet" then continue(order) end
+    if order.letter and not is_absent(order.letter) then
+      if order.awaits == order.letter then continue(order) end
+      order.letter = nil
+    end
   end
 end
 
@@ -82,30 +89,32 @@ end
 function actions.advance()
   if kit.maybe(true) then return end
   kit.host:advance "2h"
-  for _, order in ipairs(orders) do
-    if order.times_out then order.awaits = nil end
-  end
+  for _, order in ipairs(orders) do order.overdue = true end
 end
 
---- The replies that arrive during a stall are applied when the former scripts return.
 ---@param names string[]
-local function stall(names)
-  start(names)
-  actions.reply()
-  local _, why = pcall(kit.run)
-  kit.same("the stall", "is no longer declared", tostring(why):match "is no longer declared" or tostring(why))
+local function refuse(names)
+  local _, why = pcall(start, names)
+  kit.same("the refusal", "no longer declared", tostring(why):match "no longer declared" or tostring(why))
   start(steps)
 end
 
+--- Only the rollback may suspend a step without `accept`.
 function actions.deploy()
-  local names = steps == OLD and NEW or OLD
-  for _, order in ipairs(orders) do
-    if CHANGE ~= "adds" and (order.awaits == "greet" or order.awaits == "wave") then return stall(names) end
-  end
+  local names, leaves = steps == OLD and NEW or OLD, steps == OLD and "wave" or "greet"
+  local suspends = #kit.collect(orders, function(order) return order.awaits == leaves end) > 0
+  if suspends and CHANGE == "takes a type" then return refuse(names) end
   steps = names
-  start(steps)
+  if suspends and steps == NEW then
+    write(steps)
+    kit.refused("no longer declared", "reload")
+    kit.host:reload { accept = true }
+  else
+    start(steps)
+  end
+  kit.host:advance "1m" -- a held timeout is tried again after a pause
   for _, order in ipairs(orders) do
-    if is_suspended(order) then order.times_out = false end
+    if order.passed and not is_absent(order.passed) then order.letter, order.passed = order.passed, nil end
   end
 end
 
@@ -115,7 +124,10 @@ kit.perform(actions, 6, function()
   for _, message in ipairs(kit.host:relay { failures = true }) do kit.add(sent, message.key, message.type) end
   kit.same("the commands", commands, sent)
   commands = {}
-  for _, order in ipairs(orders) do expected[order.id] = order.awaits end
+  for _, order in ipairs(orders) do
+    if order.overdue and not order.letter and not is_absent(order.awaits) then order.awaits = nil end
+    expected[order.id] = order.awaits
+  end
   for _, saga in ipairs(kit.list("sagas.list", "sagas", { state = "active" })) do seen[saga.id] = saga.step end
   kit.same("the awaited steps", expected, seen)
 end)

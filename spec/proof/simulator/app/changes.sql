@@ -1,6 +1,6 @@
 -- The rules of runs with handlers/changes.lua.
 
-CREATE TEMP TABLE upgrades (place INTEGER PRIMARY KEY);
+INSERT INTO edits VALUES ('grown', 2), ('helped', 2), ('giver', 2), ('taker', 2), ('taker', 3), ('billing', 2);
 
 DROP VIEW extras_expected;
 CREATE TEMP VIEW extras_expected AS
@@ -22,13 +22,3 @@ WHERE failure_reason LIKE '%newer revision%' AND attempts > 0 AND NOT EXISTS (SE
 CREATE TEMP VIEW "finally: a buffered command has appended once" AS
 SELECT n, (SELECT count(*) FROM event_store WHERE event_type = 'Shipped' AND member(payload, 'n') = n) AS shipped
 FROM events WHERE type = 'Added' AND shipped <> 1;
-
--- A deployment aligns or levels the checkpoints, and then fences their owners. The rules on events check those moves.
-CREATE TRIGGER excuse_aligning AFTER UPDATE OF version ON script_versions BEGIN
-  DELETE FROM unleased_moves WHERE mover = current_instance()
-    AND consumer IN (SELECT consumer_name FROM consumers WHERE id = new.id
-      AND consumer_name IN ('grown', 'helped', 'giver', 'taker', 'idle', 'heir'));
-  DELETE FROM outdated_moves WHERE mover = current_instance()
-    AND consumer IN (SELECT consumer_name FROM consumers WHERE id = new.id
-      AND consumer_name IN ('grown', 'helped', 'giver', 'taker', 'idle', 'heir'));
-END;

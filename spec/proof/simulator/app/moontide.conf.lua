@@ -4,6 +4,6 @@ return {
   retry = { attempts = 100, delay = "100ms", max_delay = "1s" },
   on_error = "dead_letter_key",
   compaction = { schedule = "2s" },
-  brokers = { redis = { url = "redis://broker.invalid" } },
+  brokers = { redis = { url = "redis://broker.invalid" }, spare = { url = "redis://spare.invalid" } },
   log = { format = "text" },
 }

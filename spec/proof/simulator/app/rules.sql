@@ -85,26 +85,12 @@ WHEN old.instance_id NOT NULL AND new.instance_id IS NOT old.instance_id BEGIN
 END;
 
 -- The checkpoints alone would hide a missing check of the lease.
-CREATE TABLE unleased_moves (consumer TEXT, partition_no INTEGER, position INTEGER, mover TEXT);
+CREATE TABLE unleased_moves (consumer TEXT, partition_no INTEGER, position INTEGER, transaction_no INTEGER);
 CREATE TRIGGER check_lease AFTER UPDATE OF position ON consumer_checkpoints
 WHEN new.position > old.position AND current_instance() <> '' BEGIN
-  INSERT INTO unleased_moves SELECT consumer_name, partition_no, new.position, current_instance()
+  INSERT INTO unleased_moves SELECT consumer_name, partition_no, new.position, current_transaction()
   FROM consumers JOIN partition_ownership USING (consumer_type, consumer_name)
   WHERE id = new.consumer_id AND partition_no = new.partition_no AND instance_id IS NOT current_instance();
-END;
-
--- The deployment of a key function levels the checkpoints, and then fences their owners.
-CREATE TRIGGER excuse_levelling AFTER UPDATE OF generation ON partition_ownership
-WHEN new.instance_id IS old.instance_id AND new.consumer_name IN ('rekeyed', 'accepted') BEGIN
-  DELETE FROM unleased_moves WHERE consumer = new.consumer_name AND mover = current_instance()
-    AND position = (SELECT min(k.position) FROM consumer_checkpoints AS k JOIN consumers AS c ON c.id = k.consumer_id
-                    WHERE c.consumer_name = new.consumer_name);
-END;
-
--- So does the deployment that hands a type over. The rules about "moved" check the positions that it chooses.
-CREATE TRIGGER excuse_handover AFTER UPDATE OF generation ON partition_ownership
-WHEN new.instance_id IS old.instance_id AND new.consumer_name IN ('giver', 'taker', 'heir', 'wrapper') BEGIN
-  DELETE FROM unleased_moves WHERE consumer = new.consumer_name AND mover = current_instance();
 END;
 
 CREATE TEMP VIEW "always: only the owner of a lease advances its checkpoint" AS
@@ -127,26 +113,6 @@ END;
 
 CREATE TEMP VIEW "always: no deadline overtakes an event that was confirmed before it was due" AS
 SELECT * FROM confirmed JOIN timer_starts USING (n) WHERE at < fired_until;
-
-CREATE TABLE deployed_ends (consumer_id TEXT, position INTEGER);
-CREATE TRIGGER note_deployment AFTER UPDATE OF version ON script_versions BEGIN
-  INSERT INTO deployed_ends SELECT new.id, ifnull(max(global_position), 0) FROM event_store;
-END;
-
--- Replaced scripts may pass messages that the deployed ones handle. A stored version can be a prefix, or `*` for any.
--- The workers of a host that reloads may finish the events from before the deployment.
-CREATE TABLE outdated_moves (consumer TEXT, partition_no INTEGER, position INTEGER, mover TEXT);
-CREATE TRIGGER check_version AFTER UPDATE OF position ON consumer_checkpoints
-WHEN new.position > ifnull(old.position, 0) BEGIN
-  INSERT INTO outdated_moves SELECT consumer_name, new.partition_no, new.position, current_instance()
-  FROM consumers JOIN script_versions AS v USING (id)
-  WHERE id = new.consumer_id AND declared_version(consumer_name) NOT GLOB v.version || '*'
-    AND (NOT is_reloading() OR new.source_name = 'event-store'
-      AND new.position > (SELECT max(position) FROM deployed_ends WHERE consumer_id = new.consumer_id));
-END;
-
-CREATE TEMP VIEW "always: only the scripts that were deployed last advance a checkpoint" AS
-SELECT * FROM outdated_moves;
 
 CREATE TEMP VIEW "always: a confirmed write is stored" AS
 SELECT n FROM confirmed EXCEPT SELECT n FROM events;
@@ -195,9 +161,6 @@ SELECT * FROM (
   UNION ALL SELECT 'inbox', reason FROM moontide_inbox_letters)
 WHERE reason LIKE '%simulated refusal%';
 
--- Older scripts that start while no newer host runs are a rollback, which may pass the newer event type.
-CREATE TEMP TABLE rollbacks (place INTEGER PRIMARY KEY);
-
 -- A recovering worker counts an attempt in advance. If a refusal then outlasts its lease, the next owner sees a crash.
 CREATE TABLE counts_taken_over (consumer TEXT, place INTEGER);
 CREATE TRIGGER note_counts AFTER UPDATE OF instance_id ON partition_ownership
@@ -225,7 +188,7 @@ SELECT consumer_name AS kind, resolved_key || ' ' || status || ' ' || ifnull(fai
     EXCEPT SELECT 'association:label=' || member(payload, 'label') FROM events WHERE type = 'Packed')
   AND consumer_name <> 'fragile'
   -- The last release has no handler for these dead letters.
-  AND NOT (consumer_name IN ('reduced', 'waiting') AND status = 'DEAD_LETTER')
+  AND consumer_name NOT IN ('reduced', 'waiting')
   AND consumer_name NOT IN (SELECT projection || '@shadow' FROM moontide_rebuilds WHERE phase = 'KEPT')
 UNION ALL SELECT 'deadline', saga_type || ' ' || saga_id || ' ' || status FROM saga_deadlines WHERE saga_type <> 'fragile'
 UNION ALL SELECT 'job', listener || ' ' || status FROM moontide_jobs WHERE status <> 'done'

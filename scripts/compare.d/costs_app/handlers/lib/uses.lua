@@ -10,6 +10,7 @@ local uses = {}
 function uses.fields(ctx)
   for _, log in ipairs { ctx.log.debug, ctx.log.info, ctx.log.warn, ctx.log.error } do log "logged on purpose" end
   pcall(function() return ctx.call_id end) -- an error in 0.6.0
+  pcall(function() return ctx.state end) -- an error in 0.7.0
   return ctx.key, ctx.partition, ctx.attempt, ctx.replaying, ctx.dialect, ctx.delivery_id, ctx:now()
 end
 

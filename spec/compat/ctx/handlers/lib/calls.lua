@@ -100,6 +100,10 @@ return {
     works = function(ctx) return { ctx:read("stock", "tea").n, ctx:read("stock", "absent") == nil } end,
     fails = function(ctx) ctx:read("nothing", "tea") end,
   },
+  state = {
+    works = function(ctx) return ctx:state("probe", "absent") == nil or "initial" end,
+    fails = function(ctx) ctx:state("nothing", "P-1") end,
+  },
   dispatch = {
     works = function(ctx)
       local claimed = ctx:dispatch("claim", { name = "ada" })

@@ -157,6 +157,8 @@ end
 ---@param values table? replace each `$name` in the source
 function kit.script(source, values) kit.write("handlers/app.lua", HEAD .. source:gsub("%$([%w_]+)", values or {})) end
 
+local now = kit.START
+
 --- Starts a host with a frozen clock, in place of the former one.
 ---@param settings table?
 ---@return table host
@@ -164,8 +166,11 @@ function kit.start(settings)
   settings = settings or {}
   kit.database = kit.database or os.getenv "DATABASE_URL" == "" and "sqlite:model.db" or testing.database()
   settings.app, settings.database = ".", kit.database
-  settings.now = kit.host and kit.host:now() or kit.START
-  if kit.host then kit.host.core:close() end
+  if kit.host then
+    now = kit.host:now()
+    kit.host.core:close()
+  end
+  settings.now, kit.host = now, nil -- the start may be refused
   kit.host = spelling.install(testing.host(settings))
   return kit.host
 end

@@ -14,8 +14,8 @@ return {
     common.note(ctx, "rekeyed", event.payload.n, event.payload.n)
   end } },
 
-  -- A reload accepts the change. A start halts the projection until the operator accepts it.
-  moontide.sql_projection "accepted" { key = KEYS[RELEASE],
+  -- A start with the last release is refused, so the operator must accept it.
+  moontide.sql_projection "accepted" { key = KEYS[RELEASE < 3 and 1 or 3], on_change = "continue",
     reset = function(ctx) ctx:execute("DELETE FROM notes WHERE consumer = 'accepted'") end,
     on = { Added = function(event, ctx) common.note(ctx, "accepted", event.payload.n, event.payload.n) end } },
 }

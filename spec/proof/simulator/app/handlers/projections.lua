@@ -11,7 +11,7 @@ local function remember(state, event)
 end
 
 return {
-  moontide.projection "lists" { on = { Added = function(state, event, ctx)
+  moontide.projection "lists" { on_change = "continue", on = { Added = function(state, event, ctx)
     remember(state, event)
     common.stumble(event, ctx)
   end } },
@@ -22,14 +22,14 @@ return {
   } },
 
   -- Each event has two keys, and each release rebuilds the projection.
-  moontide.projection "teams" { revision = RELEASE, on_change = "side-by-side",
+  moontide.projection "teams" { revision = RELEASE,
     key = function(event) return "all", "team" .. event.payload.n % 3 end,
     on = { Added = remember } },
 
   moontide.projection "echoes" { source = "event-capture", on = { Echoed = remember } },
 
   -- Its query gives each call a savepoint, and a fault can occur inside the handler.
-  moontide.sql_projection "journal" { tables = "journal.sql", on_error = "halt",
+  moontide.sql_projection "journal" { tables = "journal.sql", on_error = "halt", on_change = "continue",
     reset = function(ctx) ctx:execute("DELETE FROM journal") end,
     on = { Added = function(event, ctx)
       local place = ctx:query("SELECT count(*) AS rows, handling(?, ?) AS fault FROM journal WHERE key = ?",

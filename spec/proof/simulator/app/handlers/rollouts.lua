@@ -1,6 +1,7 @@
 -- The edits that rollouts.c deploys, withdraws and deploys again.
 local moontide = require "moontide"
-local NEWER = require "release" > 1
+local RELEASE = require "release"
+local NEWER = RELEASE > 1
 
 local function nothing() end
 
@@ -32,16 +33,22 @@ return {
   listener("regrouped", { key = NEWER and by_five or by_three, on = { Added = note "regrouped" } }),
   listener("giver", { on = { Never = nothing, Added = not NEWER and note "moved" or nil } }),
   listener("taker", { on = { Credited = note "beside", Added = NEWER and note "moved" or nil } }),
+  -- Only a constant of its handler changes.
+  listener("priced", { on = { Added = function(event, ctx)
+    ctx:execute("INSERT INTO sightings (consumer, n) VALUES ('priced', ? / ?)", event.payload.n * RELEASE, RELEASE)
+  end } }),
 
-  -- Unlike "reduced", a saga waits for a restarted old host.
   moontide.saga "waiting" { renamed_from = false, start = "beginning", id = moontide.by "n",
     starts = { "Never", not NEWER and "Added" or nil },
     on = { Never = nothing, Added = not NEWER and function(saga, event, ctx)
-      note "reserved"(event, ctx)
+      note "started"(event, ctx)
       saga:complete()
     end or nil } },
 
   moontide.projection "widened" { on_change = "rebuild", key = moontide.by "n",
     fields = { times = moontide.types.integer(), note = NEWER and moontide.types.text { optional = true } or nil },
     on = { Added = function(state) state.times = (state.times or 0) + 1 end } },
+
+  -- In some runs, only the hosts that start with this release have the broker.
+  RELEASE == 3 and moontide.publisher "spare" { to = "redis:spare", broker = "spare" } or nil,
 }

@@ -1,5 +1,0 @@
--- Whether a host runs these scripts.
--- ?1 version  ?2 the time before which a host counts as stopped
-SELECT 1 FROM ${script_versions_table}
- WHERE outcome = 'LIVE' AND version = ?1::text AND seen_at > ?2::timestamptz
- LIMIT 1

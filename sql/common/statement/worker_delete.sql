@@ -1,0 +1,2 @@
+-- ?1 instance
+DELETE FROM ${workers_table} WHERE instance_id = ?1::text
