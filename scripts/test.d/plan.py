@@ -25,7 +25,7 @@ MYSQL_SPECS = ("spec/driver/db/mysql_spec.lua", "spec/driver/db/guard_spec.lua",
 # The specs, by file, that run the other statements and rules that differ on MySQL 8.
 MYSQL_OVERRIDES = {
     "spec/engine/interrupted_attempt_spec.lua": "a stall undoes",
-    "spec/app/rebuild/rebuild_keys_spec.lua": "every state of a single key",
+    "spec/engine/read_model_topic_spec.lua": "gives each state where",
     "spec/app/rebuild/rebuild_table_spec.lua": "unique long field",
     "spec/app/status/locked_spec.lua": "and its holder",
     "spec/feature/erasure/indexes_spec.lua": "the printed statements",

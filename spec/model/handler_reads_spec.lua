@@ -106,6 +106,38 @@ dialect.each(function(database)
       assert.equal("other old", charged())
     end)
 
+    for name, case in pairs {
+      ["waits for the switch if its handler has changed with the projection"] = { READ .. ':rep(1)', "", "NEW" },
+      ["takes the live table during a rebuild if its handler is unchanged"] = { READ, "new", "new" },
+    } do
+      it(name, function()
+        start(READERS.listener)
+        rig:script((script(READERS.listener, case[1]):gsub("assert%(e.payload.card%)", "%0:upper()")))
+        rig:reload()
+        rig.host:call("consumers.pause", { consumer = "cards@shadow" })
+        replace_card()
+        assert.equal(case[2], charged())
+        rig.host:call("consumers.resume", { consumer = "cards@shadow" })
+        assert.equal(case[3], charged())
+      end)
+    end
+
+    it("in a synchronous listener never waits, and fails during a replay in place", function()
+      start([[moontide.event_type "Bill" { store = "typed", fields = { id = t.text() } },
+        moontide.listener "bill" { delivery = "sync",
+          on = { Bill = function(e, ctx) charge(e.payload.id, ctx) end } }]])
+      operate "pause"
+      replace_card()
+      rig.host:emit("Bill", { id = "A" })
+      assert.equal("old", charged())
+      operate "resume"
+      rig.host:call("consumers.rebuild", { consumer = "cards", in_place = true })
+      assert.error_matches(function() rig.host:emit("Bill", { id = "A" }) end, "it is being replayed in place")
+      assert.equal("old", charged())
+      rig.host:emit("Bill", { id = "A" })
+      assert.equal("old new", charged())
+    end)
+
     it("cannot catch the wait", function()
       start(READERS.listener, ("tostring(pcall(function() return %s end))"):format(READ))
       operate "pause"

@@ -32,99 +32,6 @@ static bool is_sql(const struct declaration *d)
     return d->kind == DECLARATION_SQL_PROJECTION;
 }
 
-static bool asks_for_rebuild(const struct shadow *s,
-                             const struct declaration *d)
-{
-    const enum fingerprint_verdict verdict = registry_verdict(&s->live,
-                                                              &d->fingerprint);
-
-    return d->side_by_side && (verdict == FINGERPRINT_CHANGED ||
-                               verdict == FINGERPRINT_REBUILD_DUE);
-}
-
-static bool is_building(const struct shadow *s, const struct declaration *d)
-{
-    return s->phase == SHADOW_BUILDING && shadow_matches(s, &d->fingerprint);
-}
-
-bool side_by_side_defers(const struct shadow *s, const struct declaration *d)
-{
-    return s->live.exists &&
-           registry_verdict(&s->live, &d->fingerprint) != FINGERPRINT_EQUAL &&
-           (is_building(s, d) || asks_for_rebuild(s, d));
-}
-
-bool side_by_side_can_update(const struct consumer_row *live,
-                             const struct declaration *d)
-{
-    const enum fingerprint_verdict verdict = registry_verdict(live,
-                                                              &d->fingerprint);
-
-    return verdict != FINGERPRINT_CHANGED &&
-           !(verdict == FINGERPRINT_REBUILD_DUE &&
-             (d->rebuild_on_change || d->side_by_side));
-}
-
-/* A kept table with the note may have rows of code that nobody has accepted. */
-static bool matches_kept(const struct shadow *s, const struct declaration *d)
-{
-    const enum fingerprint_verdict verdict = registry_verdict(&s->live,
-                                                              &d->fingerprint);
-
-    return s->phase >= SHADOW_SWITCHING && s->phase <= SHADOW_KEPT &&
-           shadow_matches(s, &d->fingerprint) && !s->row.fingerprint.has_note &&
-           (d->side_by_side ? verdict != FINGERPRINT_EQUAL
-                            : verdict == FINGERPRINT_CHANGED);
-}
-
-/* The live table has rows of code that is no longer deployed. Either that had
- * on_change, which leaves the sum of the checkpoints in the note, or it took
- * effect before its rebuild. */
-static bool owes_rebuild(const struct shadow *s, const struct declaration *d)
-{
-    const struct stored_fingerprint *live = &s->live.fingerprint;
-
-    return live->has_note && !is_building(s, d) &&
-           (s->phase == SHADOW_BUILDING ||
-            (live->note != 0 && !live->old_digests));
-}
-
-static bool follows(const struct shadow *s, const struct declaration *d)
-{
-    return d->follows_code && (registry_verdict(&s->live, &d->fingerprint) ==
-                                   FINGERPRINT_CHANGED ||
-                               owes_rebuild(s, d));
-}
-
-bool side_by_side_may_start(const struct shadow *s, const struct declaration *d)
-{
-    return s->live.exists && s->live.state != CONSUMER_REBUILDING &&
-           !is_building(s, d) &&
-           (matches_kept(s, d) || asks_for_rebuild(s, d) || follows(s, d));
-}
-
-enum status side_by_side_choose(struct application *app, const struct shadow *s,
-                                const struct declaration *d,
-                                enum side_by_side_way *way, struct diag *diag)
-{
-    enum status status = STATUS_REFUSED;
-
-    *way = SIDE_BY_SIDE_RETURNS;
-    if (matches_kept(s, d))
-        status = side_by_side_check_plan(app, d, true, diag);
-    if (status != STATUS_REFUSED)
-        return status;
-    *way = asks_for_rebuild(s, d) ? SIDE_BY_SIDE_REPLAYS : SIDE_BY_SIDE_NONE;
-    if (!follows(s, d))
-        return STATUS_OK;
-    status = side_by_side_check_plan(app, d, false, diag);
-    if (status == STATUS_OK)
-        status = side_by_side_check_rows(app, d, diag);
-    if (status == STATUS_OK)
-        *way = SIDE_BY_SIDE_REPLAYS;
-    return status;
-}
-
 static enum status subscribe(struct request *r, const char *source,
                              int64_t epoch, struct diag *diag)
 {
@@ -260,7 +167,7 @@ static bool is_repeat(const struct request *r)
 
     if (r->order->restart)
         return false;
-    if (is_building(s, r->declaration))
+    if (side_by_side_is_building(s, r->declaration))
         return s->rollback || !r->order->rollback;
     return s->phase == SHADOW_KEPT && !r->order->rollback && !r->by_default &&
            registry_verdict(&s->live, &r->declaration->fingerprint) ==
@@ -461,7 +368,8 @@ enum status side_by_side_run(struct application *app,
     return status;
 }
 
-/* Ends the rebuild if it has that phase. */
+/* Ends the rebuild if it has that phase. A cancellation that comes after the
+ * switch is refused. */
 static enum status discard(struct application *app, const char *projection,
                            enum shadow_phase phase, struct diag *diag)
 {
@@ -474,7 +382,8 @@ static enum status discard(struct application *app, const char *projection,
                         .shadow = shadow_step_of(app, projection)};
     enum status status = shadow_step_finish_switch(app, &r.shadow, diag);
 
-    if (status == STATUS_OK && r.shadow.phase == phase)
+    if (status == STATUS_OK &&
+        (r.shadow.phase == phase || r.shadow.phase == SHADOW_KEPT))
         status = run(&r, diag);
     shadow_free(&r.shadow);
     return status;

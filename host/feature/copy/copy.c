@@ -69,29 +69,47 @@ static enum status check_renames(struct application *from, struct diag *diag)
                     former);
 }
 
-/* The source's own connection only reads. */
-static enum status drop_kept_tables(struct application *from, struct diag *diag)
+/* Only a finished rebuild can be copied, and without its kept table. */
+static enum status check_rebuilds(struct copy *c, struct diag *diag)
 {
-    const char *rebuilds = from->settings->names.table[TABLE_REBUILDS];
-    struct application writer = *from;
+    struct application *from = c->from;
+    size_t count;
+    const struct declaration *list = script_declarations(from->script, &count);
     int64_t rows = 0;
-    enum status status = count_rows(from->db, rebuilds, &rows, diag);
+    enum status status = count_rows(
+        from->db, from->settings->names.table[TABLE_REBUILDS], &rows, diag);
 
-    if (status != STATUS_OK || rows == 0)
-        return status;
-    status = application_connect(from->settings, false, &writer.db, diag);
-    if (status != STATUS_OK)
-        return status;
-    db_use_catalog(writer.db, from->catalog);
-    status = side_by_side_drop_all_kept(&writer, diag);
-    db_close(writer.db);
-    if (status == STATUS_OK)
-        status = count_rows(from->db, rebuilds, &rows, diag);
+    for (size_t i = 0; status == STATUS_OK && rows > 0 && i < count; i++) {
+        struct shadow shadow = shadow_step_of(from, list[i].name);
+
+        if (declaration_is_projection(&list[i]))
+            status = shadow_step_read(&shadow, diag);
+        if (status == STATUS_OK && shadow.phase == SHADOW_KEPT) {
+            copy_plan_add_kept(&c->plan, shadow.table);
+            rows--;
+        }
+        shadow_free(&shadow);
+    }
     if (status != STATUS_OK || rows == 0)
         return status;
     return diag_set(diag, STATUS_REFUSED,
                     "a side-by-side rebuild has not switched yet: run "
                     "`moontide run --until-idle` on the source first");
+}
+
+/* The source's own connection only reads. */
+static enum status drop_kept_tables(struct application *from, struct diag *diag)
+{
+    struct application writer = *from;
+    enum status status = application_connect(from->settings, false, &writer.db,
+                                             diag);
+
+    if (status != STATUS_OK)
+        return status;
+    db_use_catalog(writer.db, from->catalog);
+    status = side_by_side_drop_all_kept(&writer, diag);
+    db_close(writer.db);
+    return status;
 }
 
 static enum status inspect_source(struct copy *c, struct diag *diag)
@@ -100,8 +118,8 @@ static enum status inspect_source(struct copy *c, struct diag *diag)
 
     if (status == STATUS_OK)
         status = check_renames(c->from, diag);
-    if (status == STATUS_OK && !c->dry_run)
-        status = drop_kept_tables(c->from, diag);
+    if (status == STATUS_OK)
+        status = check_rebuilds(c, diag);
     if (status == STATUS_OK)
         status = copy_plan_read(&c->plan, COPY_FROM, c->from->db, diag);
     if (status == STATUS_OK)
@@ -451,6 +469,8 @@ static enum status run(struct copy *c, struct db *db, struct diag *diag)
         status = copy_plan_pair(&c->plan, c->from->db, c->to->db, diag);
     if (status == STATUS_OK)
         status = check_left(c, diag);
+    if (status == STATUS_OK && c->plan.nkept > 0)
+        status = drop_kept_tables(c->from, diag);
     if (status != STATUS_OK)
         return status;
     db_deadline(c->to->db, clock_monotonic() + TIME_LIMIT_US);

@@ -3,6 +3,7 @@
 #include "app/typed_events.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
+#include "store/schema/table_swap.h"
 
 #include <ctype.h>
 
@@ -162,6 +163,28 @@ bool copy_plan_is_own(const struct names *names, const char *table)
     return false;
 }
 
+void copy_plan_add_kept(struct copy_plan *plan, const char *table)
+{
+    plan->kept = arena_grow(&plan->arena, plan->kept, plan->nkept,
+                            sizeof(*plan->kept));
+    plan->kept[plan->nkept++] = arena_string(&plan->arena, text_of(table));
+}
+
+static bool is_kept(const struct copy_plan *plan, const char *table)
+{
+    for (size_t i = 0; i < plan->nkept; i++) {
+        const char *suffix = table_swap_suffix(plan->kept[i]);
+        const size_t stem = suffix != NULL && strlen(table) > strlen(suffix)
+                                ? strlen(table) - strlen(suffix)
+                                : 0;
+
+        if (strcasecmp(table + stem, suffix != NULL ? suffix : plan->kept[i]) ==
+            0)
+            return true;
+    }
+    return false;
+}
+
 /* The host's tables come last, so that they lose the rows that a trigger of
  * another table adds during the copy. */
 void copy_plan_list(struct copy_plan *plan, struct application *to)
@@ -174,7 +197,7 @@ void copy_plan_list(struct copy_plan *plan, struct application *to)
         const char *table = from->tables[i];
 
         if (copy_plan_is_own(names, table) || db_is_lock_table(table) ||
-            is_listed(plan, table))
+            is_listed(plan, table) || is_kept(plan, table))
             continue;
         if (copy_plan_find(plan, COPY_TO, table) != NULL)
             add(plan, table, TABLE_COUNT);

@@ -30,6 +30,8 @@ struct copy_plan {
     struct copy_catalog catalogs[2]; /* by side */
     struct copy_item *items; /* a table follows those that it refers to */
     size_t count;
+    const char **kept; /* tables or sets, as in store/schema/table_swap.h */
+    size_t nkept;
     struct buffer left;        /* the names of what stays behind, with commas */
     struct copy_server server; /* the target */
     bool rounds;               /* values in the tables of the scripts */
@@ -42,6 +44,9 @@ enum status copy_plan_read(struct copy_plan *plan, enum copy_side side,
 /** The database's spelling of a table, or NULL if it has none. */
 const char *copy_plan_find(struct copy_plan *plan, enum copy_side side,
                            const char *table);
+
+/** Names what a rebuild has kept, which copy_plan_list then ignores. */
+void copy_plan_add_kept(struct copy_plan *plan, const char *table);
 
 /** Lists the source's tables that `to` has or will create. It needs the scripts
  * of `to`, and both catalogs. */

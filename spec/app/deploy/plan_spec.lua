@@ -67,7 +67,10 @@ local function watch(app)
   end
 end
 
-local DAILY = 'm.schedule "a" { cron = "0 3 * * *", emit = "A" }, m.schedule "b" { cron = "0 4 * * *", emit = "B" }, '
+-- Neither is due during the run, because firing would replace the shifted time.
+local HOUR = os.date("!*t").hour
+local DAILY = ('m.schedule "a" { cron = "0 %d * * *", emit = "A" }, '
+  .. 'm.schedule "b" { cron = "0 %d * * *", emit = "B" }, '):format((HOUR + 11) % 24, (HOUR + 12) % 24)
 
 -- The stored due time is an hour off, as after a change of the zone's rules.
 local function shift(app)

@@ -275,6 +275,19 @@ dialect.each(function(database)
       assert.matches('"total":20', rig.app:ok("--database", "sqlite:copy.db", "read", "sums", "B", "--json"))
     end)
 
+    it("keeps the kept table if a copy is only tried, or is refused", function()
+      start()
+      local target = "sqlite:" .. rig.app.path .. "/copy.db"
+      deploy { rate = 10 }
+      assert.matches("has not switched yet", command(3, { rate = 10 }, "copy", "--dry-run", "--to", target))
+      rig:open()
+      rig:run()
+      command(0, { rate = 10 }, "copy", "--dry-run", "--to", target)
+      rig.app.db:execute "CREATE TABLE stray (n INT)"
+      assert.matches("leave%-behind: stray\n", rig.app:fails(3, "copy", "--to", target))
+      assert.equal(1, rig.app:count "MOONTIDE_REBUILDS")
+    end)
+
     it("replays in place to the topic's end if the checkpoints are at 0", function()
       start()
       rig.host:close()
