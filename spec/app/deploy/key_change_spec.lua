@@ -10,7 +10,12 @@ local SCRIPT = [[local m = require "moontide"
 return { m.listener "audit" { start = "beginning", key = function(e) return %s end,
   on = { Added = function(e, ctx) ctx:execute("INSERT INTO seen VALUES (?)", e.position) end } }, %s }]]
 local UPCAST = 'm.event_type "Added" { revision = 1, upcast = { [0] = function(p) return { old = p.new } end } }'
-local EVENT = { type = "Added", payload = '{"old":"a","new":"b"}', revision = 0 }
+-- A worker is busy for half a second after an event, and `moontide append` can take longer than that.
+local APPEND = {
+  postgres = [[SELECT moontide_append(NULL::event_store, 'thing', 'A', 'any', ARRAY['Added'],
+    ARRAY['{"old":"a","new":"b"}']::json[]);]],
+  mysql = [[CALL moontide_append('thing', 'A', 'any', '[{"type": "Added", "payload": {"old":"a","new":"b"}}]');]],
+}
 
 dialect.servers(function(database)
   describe("a deployment that changes keys", function()
@@ -23,12 +28,15 @@ dialect.servers(function(database)
     end
     local function on(name, ...) return "--config", name .. "/moontide.conf.lua", ... end
     local function append()
-      app:append { EVENT }
+      app.db:execute(APPEND[database.name])
       appended = appended + 1
     end
     local function append_until(condition)
       process.wait_until(function()
-        for _ = 1, 2 do append() end
+        for _ = 1, 4 do
+          append()
+          process.pause(50)
+        end
         return condition()
       end, 60, function() return old:err() end)
     end

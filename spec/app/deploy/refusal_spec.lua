@@ -194,4 +194,20 @@ dialect.each(function(database)
     await.value(host, app.db, "SELECT count(*) FROM moods", "1")
     assert.not_matches("cache lookup", host:err())
   end)
+
+  it("registers one projection if its former and its new name first start together", function()
+    app:append { { type = "Paid" } }
+    app.db:execute(NOTES .. [[CREATE TABLE gate (); CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql
+      AS 'BEGIN PERFORM FROM gate; RETURN NULL; END'; CREATE CONSTRAINT TRIGGER wait AFTER INSERT ON consumers
+      INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION wait()]])
+    local gate, hosts = app.db:hold "BEGIN; LOCK TABLE gate;", {}
+    for i, head in ipairs { '"c" {', '"d" { renamed_from = "c",' } do
+      write(("m.sql_projection %s %s }"):format(head, ON), "")
+      hosts[i] = app:start("run", "--until-idle")
+      await.state(hosts[i], "its registration", function() return app:count "pg_locks WHERE NOT granted" >= i end)
+    end
+    gate.commit()
+    for _, one in ipairs(hosts) do one:wait() end
+    assert.same({ 1, 1 }, { app:count "consumers", app:count "notes" })
+  end)
 end)

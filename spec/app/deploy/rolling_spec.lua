@@ -51,6 +51,18 @@ dialect.each(function(database)
       end)
     end
 
+    it("lets no worker save its progress past the new event type at the handover", function()
+      f:start("old", PAID)
+      f:append "Paid"
+      f:await_seen("Paid", 20)
+      f:write("new", BOTH)
+      f:ok("new", "deploy")
+      f:append "Refunded"
+      f:stop "old"
+      f:ok("new", "run", "--until-idle")
+      assert.equal(20, f:seen "Refunded")
+    end)
+
     it("is followed by a host with --workers 0 #slow", function()
       f:start("old", PAID, "0")
       f:write("new", BOTH)
