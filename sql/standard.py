@@ -23,7 +23,7 @@ STATEMENT_RULES: list[Rule] = [
     (rf"([\w.]+) NOT IN \(SELECT value FROM {LIST}\)", r"NOT (@in_list(\1, \2, text))"),
     (rf"([\w.]+) IN \(SELECT value FROM {LIST}\)", r"@in_list(\1, \2, text)"),
     # The engines use no index for a list of pairs.
-    (rf"\((\w+), \w+\) IN \( ?SELECT \w+\.value, \w+\.value FROM {LIST}",
+    (r"\((\w+), \w+\) IN \(SELECT a, b FROM @pairs\((\?\d+)",
      r"@in_list(\1, \2, text) AND \g<0>"),
     # H2 would prefer the index of a filter to the index that gives the order.
     (r"(?<=IS NULL OR )@in_list\((aggregate_type|partition_key),[^)]*\)",
@@ -82,21 +82,11 @@ def apply(rules: list[Rule], text: str) -> str:
 
 
 def unnest(text: str) -> str:
-    """Replaces a json_each, and the lists that are read at the same index, with one UNNEST."""
-    while first := re.search(rf"{LIST} AS (\w+)", text):
-        name, lists = first[2], [first[1]]
-        joined = rf" JOIN {LIST} AS (\w+) ON \2\.key = {name}\.key"
-        for match in re.finditer(joined, text):
-            lists.append(match[1])
-            text = re.sub(rf"\b{match[2]}\.value\b", f"{name}.item{len(lists)}", text)
-        text = re.sub(joined, "", text)
-        indexed = rf"json_extract\((\?\d+), '\$\[' \|\| {name}\.key \|\| '\]'\)"
-        for match in re.finditer(indexed, text):
-            lists.append(match[1])
-            text = text.replace(match[0], f"{name}.item{len(lists)}")
-        items = ", ".join(f"item{number + 1}" for number in range(len(lists)))
+    """Replaces each json_each with UNNEST."""
+    while found := re.search(rf"{LIST} AS (\w+)", text):
+        name = found[2]
         text = text.replace(
-            first[0], f"UNNEST({', '.join(lists)}) WITH ORDINALITY AS {name} ({items}, place)", 1)
+            found[0], f"UNNEST({found[1]}) WITH ORDINALITY AS {name} (item1, place)", 1)
         text = re.sub(rf"\b{name}\.key\b", f"({name}.place - 1)", text)
         text = re.sub(rf"\b{name}\.value\b", f"{name}.item1", text)
     return text
