@@ -197,7 +197,7 @@ local CASES = {
   { "environment", PLAIN,
     PLAIN .. ', m.schedule "daily" { cron = "0 3 * * *", emit = "Due", overlap = "skip" }', code = 78 },
   { "environment", typed "n", typed "other", code = 78, name = "a typed event's table" },
-  { "schedule", DAILY, (DAILY:gsub("0 3", "0 5")) },
+  { "schedule", DAILY, (DAILY:gsub('"0 ', '"30 ', 1)) },
   { "tag", tagged '"who"', tagged '"who", "other"', keeps_epochs = true, name = "a new one" },
   { "tag", tagged 'who = "other"', tagged '"who"', keeps_epochs = true, name = "another member" },
   { "missed-events", tagged '"who"', tagged 'who = "other"' },
