@@ -85,10 +85,11 @@ dialect.each(function(database)
     local host = await.running(app, "run")
     declare(app, 'moontide.event_type "E" { fields = { n = t.double() } }')
     app:ok "reload"
-    assert.matches("reloaded the scripts", host:err(), 1, true)
+    await.logged(host, "reloaded the scripts")
     assert.not_matches(WARNING, host:err())
     declare(app, 'moontide.event_type "E" { fields = { n = t.text() } }')
     app:ok "reload"
+    await.logged(host, "payload.n changed from double to text")
     assert.matches(WARNING .. ".*payload.n changed from double to text", host:err())
   end)
 

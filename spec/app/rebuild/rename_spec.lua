@@ -124,7 +124,7 @@ dialect.each(function(database)
       local host = await.running(rig.app, "run")
       rig:script("return " .. sums("balances", RENAMED))
       rig.app:ok "reload"
-      await.reloads(host, rig.app.db, 1)
+      await.logged(host, "reloaded the scripts")
       assert.matches("reloaded the scripts[^\n]*changed; projection 'sums' renamed to 'balances'\"", host:err())
     end)
 

@@ -260,7 +260,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       becomes(1)
       app:write("handlers/kinds.lua", kinds:format 'ctx.log.info("seen " .. event.position)')
       reloads(1)
-      assert.matches("kinds.lua changed", host:err(), 1, true)
+      logged "kinds.lua changed"
       add()
       logged "seen 2"
       stop()
