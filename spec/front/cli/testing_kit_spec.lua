@@ -52,7 +52,7 @@ dialect.each(function(database)
       app:write("first/a.lua", keyed "first")
       app:write("second/a.lua", keyed "second")
       passes [[it("replaces them", function()
-        local url = testing.database()
+        local url = os.getenv "DATABASE_URL" -- a scratch database would end with its host
         local host = testing.host { database = url, scripts = "first", config = { first = "1-" } }
         host:append("member", "A", { came })
         host:close()
