@@ -240,16 +240,15 @@ dialect.each(function(database)
 
     if database.name ~= "postgres" then return end -- its rows show their transaction
 
-    it("commit together #slow", function()
+    it("commit together, except the one that runs its own SQL #slow", function()
       start()
       -- A slow machine sends a projection to a transaction of its own for a while.
       wait(function()
         append "k1"
         await_all()
-        return number [[SELECT count(DISTINCT xmin::text) FROM (SELECT xmin FROM p1 WHERE read_model_id = 'k1'
-          UNION ALL SELECT xmin FROM p3 WHERE read_model_id = 'k1'
-          UNION ALL (SELECT xmin FROM seen ORDER BY id DESC LIMIT 1)) AS written]] == 1
+        return app:count "p1 JOIN p3 USING (read_model_id) WHERE read_model_id = 'k1' AND p1.xmin = p3.xmin" == 1
       end)
+      assert.equal(0, app:count "p1 JOIN seen ON seen.xmin = p1.xmin")
     end)
   end)
 end)
