@@ -13,8 +13,9 @@
 #include <stdio.h>
 
 /* Causes of a refusal, in diag.constraint. */
-#define OLDER  "older schema"
-#define ABSENT "no schema"
+#define OLDER    "older schema"
+#define ABSENT   "no schema"
+#define UNSEEDED "no rows"
 
 static enum status with_cause(struct diag *diag, const char *cause)
 {
@@ -33,6 +34,12 @@ bool schema_is_absent(const struct diag *diag)
 {
     return diag->status == STATUS_REFUSED &&
            strcmp(diag->constraint, ABSENT) == 0;
+}
+
+bool schema_is_unseeded(const struct diag *diag)
+{
+    return diag->status == STATUS_REFUSED &&
+           strcmp(diag->constraint, UNSEEDED) == 0;
 }
 
 static enum status refuse_older(const struct schema_options *options,
@@ -68,6 +75,15 @@ static enum status refuse_absent(struct db *db, struct diag *diag)
         "`moontide schema upgrade` creates them",
         db_url_shown(db));
     return with_cause(diag, ABSENT);
+}
+
+static enum status refuse_unseeded(struct db *db, struct diag *diag)
+{
+    (void)diag_set(diag, STATUS_REFUSED,
+                   "%s lacks the partition count, a counter or a mark: run "
+                   "`moontide schema upgrade`",
+                   db_url_shown(db));
+    return with_cause(diag, UNSEEDED);
 }
 
 static enum status is_missing(struct db *db, const struct names *names,
@@ -286,10 +302,7 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
         status = is_missing(db, options->names, &found, STATUS_REFUSED,
                             ": run `moontide schema upgrade`", diag);
     else if (status == STATUS_OK && !found.seeded)
-        status = diag_set(diag, STATUS_REFUSED,
-                          "%s lacks the partition count, a counter or a "
-                          "mark: run `moontide schema upgrade`",
-                          db_url_shown(db));
+        status = refuse_unseeded(db, diag);
     columns_free(&found.columns);
     return status;
 }

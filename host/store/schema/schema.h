@@ -45,6 +45,8 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
 bool schema_is_older(const struct diag *diag);
 /** Whether schema_verify was REFUSED because there are no tables at all. */
 bool schema_is_absent(const struct diag *diag);
+/** The same for tables that lack their first rows, which any host inserts. */
+bool schema_is_unseeded(const struct diag *diag);
 
 /** Like db_begin_schema, but takes the lock at once on every database. */
 enum status schema_lock(struct db *db, struct diag *diag) MUST_CHECK;

@@ -91,13 +91,14 @@ end)
 
 dialect.each(function(database)
   describe("a new application", function()
-    local folder
+    local folder, db
 
     before_each(function()
       folder = program.folder()
       folder:run("new", "app")
       folder:enter "app"
-      folder.env = { DATABASE_URL = database:create(folder).url }
+      db = database:create(folder)
+      folder.env = { DATABASE_URL = db.url }
     end)
 
     after_each(function()
@@ -281,10 +282,18 @@ dialect.each(function(database)
 
     end)
 
+    it("opens a console on tables that a migration tool has left without rows", function()
+      assert.equal(0, (folder:run("schema", "upgrade")))
+      db:execute "DELETE FROM PARTITION_METADATA"
+      local code, out, err = folder:shell [[echo '= #read("orders") + 41' | "$MOONTIDE" console]]
+      assert.equal(0, code, err)
+      assert.equal("41\n", out)
+    end)
+
     it("ends a console from a pipe at the first error", function()
       local code, out, err = folder:shell [[
         printf '%s\n' 'error "stop here"' 'print "not reached"' | "$MOONTIDE" console]]
-      assert.equal(1, code)
+      assert.equal(1, code, err)
       assert.equal("", out)
       assert.matches("stop here", err)
     end)

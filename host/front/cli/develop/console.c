@@ -236,7 +236,8 @@ static enum status choose_scripts(struct console *console, struct diag *diag)
         console->cli, APPLICATION_ROWS | CLI_OPTIONAL_SCRIPTS, &app, diag);
 
     if (status == STATUS_UNAVAILABLE ||
-        (status != STATUS_OK && schema_is_absent(diag)))
+        (status != STATUS_OK &&
+         (schema_is_absent(diag) || schema_is_unseeded(diag))))
         status = scripts_load(console->cli, &app, diag);
     if (status != STATUS_OK)
         return status;
