@@ -306,12 +306,14 @@ static void explain(struct world *w, const struct look *look,
     buffer_free(&text);
 }
 
-/* Whether a plan line scans a whole table. Parameter lists do not count. */
+/* Whether a plan line scans a whole table. Parameter lists do not count, and a
+ * subquery has lines of its own. */
 static bool reads_all(const char *line)
 {
     if (strstr(line, "|<derived") != NULL ||
         strstr(line, "json_table") != NULL || strstr(line, "VIRTUAL") != NULL ||
-        strstr(line, "CONSTANT") != NULL || strstr(line, "SCAN s") == line)
+        strstr(line, "CONSTANT") != NULL || strstr(line, "SCAN s") == line ||
+        strstr(line, "SCAN (subquery") != NULL)
         return false;
     return strstr(line, "SCAN ") != NULL || strstr(line, "Seq Scan") != NULL ||
            strstr(line, "|ALL|") != NULL || strstr(line, "|index|") != NULL;
