@@ -12,6 +12,7 @@ local function burn()
 end
 
 return moontide.sql_projection "ledger" {
+  on_change = "continue",
   aggregates = { "hosts.thing" },
   tables = "ledger.sql",
   key = function(event) return event.key end,
