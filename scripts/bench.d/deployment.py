@@ -22,7 +22,7 @@ REST = 1.0  # seconds before and after each deployment
 SCRIPT = """return require("moontide").{kind} "consumer{number}" {{ {options}
   on = {{ Event{number} = function() return {version} end }} }}
 """
-KINDS = [("projection", ""), ("listener", 'start = "now",')]
+KINDS = [("projection", 'on_change = "continue",'), ("listener", 'start = "now",')]
 
 Span = tuple[float, float]
 

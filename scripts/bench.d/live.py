@@ -327,7 +327,7 @@ def reloading(bench):
 def save(script, number):
     """As an editor does: another file in the place of the old one."""
     fresh = script.with_suffix(".new")
-    fresh.write_text('return require("moontide").projection "seen" { on = {'
+    fresh.write_text('return require("moontide").projection "seen" { on_change = "continue", on = {'
                      ' ["account.Deposited"] = function(state)'
                      f' state.version = {number} end }} }}\n')
     fresh.rename(script)

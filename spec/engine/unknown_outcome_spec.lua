@@ -11,7 +11,7 @@ local HANDLERS = {
   ["notes.lua"] = [[
     local moontide = require "moontide"
 ]] .. kit.LEDGER .. [[
-    return moontide.sql_projection "notes" { tables = "sql/ledger.sql", on = {
+    return moontide.sql_projection "notes" { tables = "sql/ledger.sql", on_change = "continue", on = {
       ["spec.Put"] = function(event, ctx)
         %s
         ledger("notes", event, ctx)

@@ -81,7 +81,7 @@ int64_t failure_config_delay(int64_t age_us);
 #define FAILURE_READ      "read"
 #define FAILURE_READ_SOON FAILURE_READ ".soon"
 
-/* As snooze_us: no delay, even on a clock that stands still. */
+/* As snooze_us: no delay, even on a frozen clock. */
 #define FAILURE_AT_ONCE 1
 
 static inline int64_t failure_due_at(int64_t now_us, int64_t snooze_us)
