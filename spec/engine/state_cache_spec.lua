@@ -6,7 +6,7 @@ local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 
 local SUMS = [[
-  require "moontide".projection "sums" { retry = { attempts = 1 }, on_error = "dead_letter",
+  require "moontide".projection "sums" { retry = { attempts = 1 }, on_error = "dead_letter", on_change = "continue",
     fields = { name = require "moontide".types.text { optional = true } },
     initial = function() return { total = 0, mark = 1 } end,
     on = { ["spec.Put"] = function(state, event, ctx) state.total = state.total + 1; %s end } }]]

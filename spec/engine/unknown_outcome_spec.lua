@@ -71,7 +71,7 @@ local FAULT = [[
   if event.payload.i == 4 then error "cannot price this" end]]
 
 -- Every kind of commit: creating tables, appends in several batches, registration, pages with failing messages,
--- operator actions, a retry, checkpoints past unhandled events, and an unsubscribe.
+-- operator actions, a retry, checkpoints past unhandled events, and an unsubscribe that drops a kept table.
 local function steps(app)
   return {
     { 0, "schema", "upgrade" },
@@ -83,6 +83,8 @@ local function steps(app)
     { 0, "dead-letters", "retry", "--all" },
     { 0, "run", "--until-idle", before = function() set_fault(app, "") end },
     { 0, "append", { stdin = application.ndjson { { aggregate_id = "key-0", type = "spec.Ignored" } } } },
+    { 0, "run", "--until-idle" },
+    { 0, "rebuild", "counts", "--in-place" },
     { 0, "run", "--until-idle" },
     { 0, "rebuild", "counts" },
     { 0, "run", "--until-idle" },
@@ -182,6 +184,7 @@ dialect.each(function(database)
       ["checkpoints"] = "update consumer_checkpoints",
       ["a rebuild that begins"] = "set position = null, inc",
       ["a rebuild that is over"] = "set replay_through = null",
+      ["a side-by-side rebuild that begins"] = "insert into [^;]*moontide_rebuilds",
       ["a consumer that is taken away"] = "delete[^;]*consumer_checkpoints",
     }
 

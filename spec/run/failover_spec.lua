@@ -12,7 +12,7 @@ local CONFIG = [[workers = 1, on_error = "dead_letter", retry = { attempts = 1 }
 local EVENT = { aggregate_type = "spec.thing", aggregate_id = "A", type = "thing.Happened", payload = 1 }
 
 local function write_handler(app, sql)
-  app:write("handlers/sql.lua", ([[return require("moontide").sql_projection "sql" { on = {
+  app:write("handlers/sql.lua", ([[return require("moontide").sql_projection "sql" { on_change = "continue", on = {
     ["thing.Happened"] = function(event, ctx) ctx:query(%q) ctx:query "SELECT 1 AS n" end } }]]):format(sql))
 end
 

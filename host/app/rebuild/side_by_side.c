@@ -383,7 +383,7 @@ static enum status discard(struct application *app, const char *projection,
     enum status status = shadow_step_finish_switch(app, &r.shadow, diag);
 
     if (status == STATUS_OK &&
-        (r.shadow.phase == phase || r.shadow.phase == SHADOW_KEPT))
+        (r.shadow.phase == phase || r.shadow.phase >= SHADOW_KEPT))
         status = run(&r, diag);
     shadow_free(&r.shadow);
     return status;
@@ -393,6 +393,18 @@ enum status side_by_side_drop_kept(struct application *app,
                                    const char *projection, struct diag *diag)
 {
     return discard(app, projection, SHADOW_KEPT, diag);
+}
+
+enum status side_by_side_drop_orphan(struct application *app,
+                                     const char *projection, struct diag *diag)
+{
+    struct shadow s = shadow_step_of(app, projection);
+    enum status status = shadow_step_read(&s, diag);
+
+    if (status == STATUS_OK && !s.live.exists && s.phase != SHADOW_NONE)
+        status = side_by_side_drop_kept(app, projection, diag);
+    shadow_free(&s);
+    return status;
 }
 
 enum status side_by_side_drop_all_kept(struct application *app,

@@ -52,4 +52,9 @@ enum status side_by_side_drop_kept(struct application *app,
 enum status side_by_side_drop_all_kept(struct application *app,
                                        struct diag *diag) MUST_CHECK;
 
+/** Like side_by_side_drop_kept, if the projection has been unsubscribed. */
+enum status side_by_side_drop_orphan(struct application *app,
+                                     const char *projection,
+                                     struct diag *diag) MUST_CHECK;
+
 #endif

@@ -294,11 +294,14 @@ static enum status run_unsubscribe(struct op_call *call, struct diag *diag)
     if (status != STATUS_OK || result->changed)
         return status;
     status = side_by_side_check_unsubscribe(app, name, diag);
+    /* An earlier call may have been interrupted before its last step. */
+    if (status == STATUS_OK)
+        status = side_by_side_drop_orphan(app, name, diag);
     if (status != STATUS_OK)
         return status;
     status = operate_unsubscribe(&call->env, name, &how, result, diag);
-    if (status == STATUS_OK && result->gone)
-        status = side_by_side_drop_kept(app, name, diag);
+    if (status == STATUS_OK)
+        status = side_by_side_drop_orphan(app, name, diag);
     if (status == STATUS_USAGE && app->script != NULL &&
         job_listener_named(script_event_types(app->script), name) != NULL)
         return diag_set(diag, STATUS_REFUSED,
